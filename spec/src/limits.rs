@@ -92,7 +92,7 @@ pub const MAX_ANCESTORS: usize = 16;
 pub const MAX_DEPARTURES: usize = 64;
 /// Maximum number of messages that a device requests again with one message.
 pub const MAX_UNREAD: usize = 64;
-/// Maximum number of memberships in one message between clients.
+/// Maximum number of memberships, and of rights, in one message between clients.
 pub const MAX_MEMBERSHIPS: usize = 256;
 /// Maximum number of records that a device sends to its account's other devices in one message.
 pub const MAX_RECORDS: usize = 256;

@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 use crate::codes;
 use crate::ids::{AccountId, DeviceId};
 use crate::name::Domain;
-use crate::room::{Membership, Role, RoomContext, RoomKind, Suite};
+use crate::room::{DatedRight, Membership, Role, RoomContext, RoomKind, Suite};
 
 /// One leaf of a room's tree.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -57,6 +57,8 @@ pub struct Change {
     /// The decisions that the commit carries out by adding or removing accounts. The policy
     /// ignores them, and clients up to 0.3.0 do not send them.
     pub memberships: Option<Vec<Membership>>,
+    /// The same for changes of the context.
+    pub rights: Vec<DatedRight>,
 }
 
 codes! {

@@ -303,6 +303,38 @@ record! {
     }
 }
 
+codes! {
+    /// The part of a room's context that a decision sets.
+    pub enum RightKind {
+        /// The account has the role.
+        1 => Role = "role",
+        /// The account is banned.
+        2 => Banned = "banned",
+        /// The account is not banned.
+        3 => Unbanned = "unbanned",
+        /// Writing requires the role.
+        4 => Write = "write",
+        /// Adding members requires the role.
+        5 => Add = "add",
+        /// Changing the room requires the role.
+        6 => Change = "change",
+    }
+}
+
+record! {
+    /// A role, a ban or a rule of the policy, with the time at which it was decided.
+    pub struct DatedRight {
+        /// What was decided.
+        1 => kind: RightKind,
+        /// Time of the decision.
+        2 => time: Millis,
+        /// The account, for a role or a ban.
+        -1 => account: Option<AccountId>,
+        /// The role, for a role or a rule.
+        -2 => role: Option<Role>,
+    }
+}
+
 record! {
     /// [`Departures`] as members read them. The extension has no effect on the validity of the commit.
     pub struct CommitData {
@@ -310,6 +342,8 @@ record! {
         1 => claims: List<Signed<LeaveClaim>, MAX_DEPARTURES>,
         /// The decisions that the commit carries out by adding or removing accounts.
         -1 => memberships: Option<List<Membership, MAX_LEAVES>>,
+        /// The decisions that the commit carries out by changing the context.
+        -2 => rights: Option<List<DatedRight, MAX_LEAVES>>,
     }
 }
 

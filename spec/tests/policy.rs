@@ -53,6 +53,7 @@ fn by(member: &Member) -> Change {
         context: None,
         foreign: false,
         memberships: None,
+        rights: Vec::new(),
     }
 }
 
@@ -322,6 +323,7 @@ fn any_change() -> impl Strategy<Value = Change> {
             context: None,
             foreign,
             memberships: None,
+            rights: Vec::new(),
         },
     )
 }

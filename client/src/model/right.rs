@@ -2,9 +2,9 @@
 
 use std::collections::BTreeSet;
 
-use posthouse_spec::AccountId;
 use posthouse_spec::cbor::List;
-use posthouse_spec::room::{Role, RoomContext, RoomPolicy};
+use posthouse_spec::room::{DatedRight, RightKind, Role, RoomContext, RoomPolicy};
+use posthouse_spec::{AccountId, Millis};
 use serde::{Deserialize, Serialize};
 
 use super::room_change::{RoomChange, Who};
@@ -50,6 +50,30 @@ impl Right {
         }
     }
 
+    /// Reads a right that a member has stated. Returns `None` if a field is missing.
+    pub(crate) fn stated(dated: &DatedRight) -> Option<Self> {
+        Some(match dated.kind {
+            RightKind::Role => Self::Role(dated.account?, dated.role?),
+            RightKind::Banned => Self::Banned(dated.account?, true),
+            RightKind::Unbanned => Self::Banned(dated.account?, false),
+            RightKind::Write => Self::Write(dated.role?),
+            RightKind::Add => Self::Add(dated.role?),
+            RightKind::Change => Self::Change(dated.role?),
+        })
+    }
+
+    pub(crate) fn dated(self, time: Millis) -> DatedRight {
+        let (kind, role) = match self {
+            Self::Role(_, role) => (RightKind::Role, Some(role)),
+            Self::Banned(_, true) => (RightKind::Banned, None),
+            Self::Banned(_, false) => (RightKind::Unbanned, None),
+            Self::Write(role) => (RightKind::Write, Some(role)),
+            Self::Add(role) => (RightKind::Add, Some(role)),
+            Self::Change(role) => (RightKind::Change, Some(role)),
+        };
+        DatedRight { kind, time, account: self.account(), role }
+    }
+
     pub(crate) fn account(self) -> Option<AccountId> {
         match self {
             Self::Role(account, _) | Self::Banned(account, _) => Some(account),
@@ -75,7 +99,7 @@ impl Right {
     }
 
     /// Returns this right with the value that it has in a context.
-    pub(crate) fn value_in(self, context: &RoomContext) -> Self {
+    fn value_in(self, context: &RoomContext) -> Self {
         match self {
             Self::Role(account, _) => Self::Role(account, context.role(&account)),
             Self::Banned(account, _) => Self::Banned(account, context.is_banned(&account)),
@@ -89,14 +113,15 @@ impl Right {
         self.value_in(context) == self
     }
 
-    /// Checks whether this right lets somebody do what a context forbids.
-    pub(crate) fn permits_more_than(self, context: &RoomContext) -> bool {
-        match self {
-            Self::Role(account, role) => role > context.role(&account),
-            Self::Banned(account, is_banned) => !is_banned && context.is_banned(&account),
-            Self::Write(least) => least < context.policy.write,
-            Self::Add(least) => least < context.policy.add,
-            Self::Change(least) => least < context.policy.change,
+    /// Checks whether this right permits less than another one with the same subject.
+    pub(crate) fn is_stricter_than(self, other: Self) -> bool {
+        match (self, other) {
+            (Self::Role(_, role), Self::Role(_, other)) => role < other,
+            (Self::Banned(_, true), Self::Banned(_, false)) => true,
+            (Self::Write(least), Self::Write(other))
+            | (Self::Add(least), Self::Add(other))
+            | (Self::Change(least), Self::Change(other)) => least > other,
+            _ => false,
         }
     }
 

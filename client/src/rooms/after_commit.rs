@@ -4,7 +4,6 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use posthouse_crypto::room::member::Room;
-use posthouse_spec::Epoch;
 use posthouse_spec::cbor::List;
 use posthouse_spec::policy::Member;
 use posthouse_spec::policy::{Change, Committer};
@@ -18,7 +17,7 @@ use super::membership::commits::Commit;
 use super::owners;
 use super::{
     bans, closed, device_checks, devices, facts, leaf_renewal, leaving, lost_messages, membership, profile,
-    readmission, roles, room_events, slots, team_rule, witnesses,
+    readmission, rights, roles, room_events, slots, team_rule,
 };
 use crate::error::ClientError;
 use crate::model::event::Event;
@@ -248,10 +247,6 @@ async fn follow_members(
         }
         _ => None,
     };
-    if let Some(by) = member {
-        witnesses::take_commit(tx, room, by, (&before.context, &after.context)).await?;
-    }
-    owners::after_commit(tx, room, &after.context).await?;
     let came: Vec<AccountId> = after.accounts.difference(&before.accounts).copied().collect();
     let gone: Vec<AccountId> = before.accounts.difference(&after.accounts).copied().collect();
     let time = match time {
@@ -260,16 +255,22 @@ async fn follow_members(
         }
         EventTime::Decided(None) => tx.time(),
     };
+    if let Some(by) = member {
+        rights::commits::take(tx, room, (by, time), (&before.context, &after.context), &change.rights)
+            .await?;
+    }
+    owners::after_commit(tx, room, &after.context).await?;
     match &change.committer {
         Committer::Member(by) if member.is_some() => {
             let commit = Commit { by: by.account, change, time };
-            membership::commits::take(tx, room, &commit, &came, &gone).await
+            membership::commits::take(tx, room, &commit, &came, &gone).await?;
+            rights::repeat::enforce(tx, room).await?;
+            membership::statements::recall(tx, room, &by.account).await
         }
         Committer::External(by) if room.is_current() && by.device == tx.owner.device.device_id() => {
             let gone: Vec<_> = gone.iter().map(|account| (*account, before.context.role(account))).collect();
             let new = membership::commits::conclude(tx, room, &came, &gone).await?;
             team_rule::came(tx, room, &new).await?;
-            witnesses::give_up(tx, room, |_| true).await?;
             membership::apply::entered(tx, &room.chat, time).await?;
             membership::apply::enforce(tx, room).await
         }
@@ -375,7 +376,6 @@ async fn finish_own_changes(
             _ => None,
         };
         changes::set_state(tx.vault.db()?, row.id, ChangeState::Done, left_out.as_deref()).await?;
-        changes::set_epoch(tx.vault.db()?, row.id, Epoch(room.epoch.0.saturating_sub(1))).await?;
         has_carried |= row.carried;
         team_rule::after_own_change(tx, &row).await?;
         reconciled.extend(row.account.filter(|_| matches!(row.change, RoomChange::Devices { .. })));

@@ -8,10 +8,11 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use posthouse_crypto::room::RoomError;
+use posthouse_crypto::room::member::Room;
 use posthouse_spec::client::Refusal;
 use posthouse_spec::limits::MAX_DEPARTURES;
-use posthouse_spec::room::{Membership, RoomKind};
-use posthouse_spec::{AccountId, DeviceId, Domain, RoomId};
+use posthouse_spec::room::{LeaveClaim, Membership, RoomKind};
+use posthouse_spec::{AccountId, DeviceId, Domain, RoomId, Signed};
 
 use super::client_tx::ClientTx;
 use super::desync::Progress;
@@ -22,7 +23,7 @@ use super::plan::{Plan, RoomView};
 use super::prepare_change::PreparedChanges;
 use super::readmission::Replacement;
 use super::team_rule;
-use super::{create, desync, devices, leaf_renewal, membership, own_commit, plan, prepare_change};
+use super::{create, desync, devices, leaf_renewal, membership, own_commit, plan, prepare_change, rights};
 use crate::clock;
 use crate::context::Context;
 use crate::error::ClientError;
@@ -162,14 +163,14 @@ async fn propose(
 ) -> Result<Option<OwnCommit>, ClientError> {
     loop {
         let mut tx = ClientTx::begin(context).await?;
-        let (wanted, mut decisions) = wanted_changes(&mut tx, id).await?;
+        let Some(room) = room::by_id(tx.vault.db()?, id).await? else { return Ok(None) };
+        let (wanted, mut decisions) = wanted_changes(&mut tx, &room).await?;
         let leaving_members = members::leaving(tx.vault.db()?, id).await?;
         let now = tx.now;
         let (revoked, replaced) = outdated_leaves(&mut tx, id, &wanted).await?;
         let renewal = leaf_renewals::is_due(tx.vault.db()?, id, now).await?;
-        let chat = room::chat_id(tx.vault.db()?, id).await?;
-        let awaited = awaited_members::all(tx.vault.db()?, &chat).await?.into_iter().collect();
-        let (state, keys) = tx.vault.room(id)?;
+        let awaited = awaited_members::all(tx.vault.db()?, &room.chat).await?.into_iter().collect();
+        let (state, _) = tx.vault.room(id)?;
         let renewed = state.has_renewed() || state.context().kind == RoomKind::Own;
         let mut leaves: BTreeMap<AccountId, Vec<u32>> = BTreeMap::new();
         for leaf in state.members() {
@@ -203,18 +204,7 @@ async fn propose(
         plan.contents.memberships = (!decisions.is_empty()).then_some(decisions);
         let due = leaving_members.iter().any(|leaving| leaving.due <= now);
         if plan.contents.leaves.is_empty() && (due || !plan.is_empty()) {
-            // Members who are removed anyway need no leave claim.
-            let gone = |leaving: &AccountId| {
-                view.leaves
-                    .get(leaving)
-                    .is_none_or(|own| own.iter().any(|leaf| plan.contents.removes.contains(leaf)))
-            };
-            let holds = |leaving: &&Leaving| {
-                !gone(&leaving.account)
-                    && state.check_leave(&leaving.claim).is_ok_and(|goes| !goes.is_empty())
-            };
-            let stays = leaving_members.iter().filter(holds);
-            plan.contents.leaves = stays.take(MAX_DEPARTURES).map(|leaving| leaving.claim.clone()).collect();
+            plan.contents.leaves = leave_claims(state, &view, &plan, &leaving_members);
         }
         // Every commit of this device also renews its leaf, if it has not done so.
         plan.contents.renew = !renewed || renewal;
@@ -227,6 +217,11 @@ async fn propose(
             // The changes that were planned with a refused one may be possible without it.
             continue;
         }
+        if let Some(new) = &plan.contents.context {
+            let is_repetition = wanted.iter().any(rights::repeat::is_repetition);
+            plan.contents.rights = rights::commits::date(&mut tx, &room, new, is_repetition).await?;
+        }
+        let (state, keys) = tx.vault.room(id)?;
         match state.propose(keys, &plan.contents) {
             Ok(proposed) => {
                 record_results(&mut tx, id, &plan).await?;
@@ -253,20 +248,19 @@ async fn propose(
 /// overtaken while they waited.
 async fn wanted_changes(
     tx: &mut ClientTx<'_>,
-    id: &RoomId,
+    room: &RoomRow,
 ) -> Result<(Vec<ChangeRow>, BTreeMap<u64, Membership>), ClientError> {
     let (mut wanted, mut decisions) = (Vec::new(), BTreeMap::new());
-    let chat = room::chat_id(tx.vault.db()?, id).await?;
     if !tx.is_live()
-        && !awaited_members::all(tx.vault.db()?, &chat).await?.is_empty()
-        && members::list(tx.vault.db()?, id).await?.len() == 1
+        && !awaited_members::all(tx.vault.db()?, &room.chat).await?.is_empty()
+        && members::list(tx.vault.db()?, &room.room).await?.len() == 1
     {
         // The founder's mailbox may have commits of the previous room, which the successor must repeat first.
         return Ok((wanted, decisions));
     }
     // An addition has no account until the person's relay answers, so the plan cannot keep later changes about them behind it.
     let mut unresolved = BTreeSet::new();
-    for change in changes::in_state(tx.vault.db()?, id, ChangeState::Waiting).await? {
+    for change in rights::repeat::plannable(tx, room).await? {
         if let (RoomChange::Add { alias }, None) = (&change.change, change.account) {
             unresolved
                 .extend(contacts::by_alias(tx.vault.db()?, alias).await?.map(|known| known.account.id()));
@@ -291,6 +285,22 @@ async fn wanted_changes(
         wanted.push(change);
     }
     Ok((wanted, decisions))
+}
+
+/// Returns the valid claims of the members who are leaving. Those whom a plan removes anyway need none.
+fn leave_claims(
+    state: &Room,
+    view: &RoomView<'_>,
+    plan: &Plan,
+    leaving: &[Leaving],
+) -> Vec<Signed<LeaveClaim>> {
+    let is_gone = |account: &AccountId| {
+        view.leaves.get(account).is_none_or(|own| own.iter().any(|leaf| plan.contents.removes.contains(leaf)))
+    };
+    let holds = |leaving: &&Leaving| {
+        !is_gone(&leaving.account) && state.check_leave(&leaving.claim).is_ok_and(|goes| !goes.is_empty())
+    };
+    leaving.iter().filter(holds).take(MAX_DEPARTURES).map(|leaving| leaving.claim.clone()).collect()
 }
 
 /// Returns the key packages of devices that are not in the room yet.
@@ -347,6 +357,7 @@ async fn finish_change(
     {
         key_package_claims::remove(tx.vault.db()?, Some(&row.room), account).await?;
     }
+    rights::commits::finish_without(tx, &row).await?;
     if state == ChangeState::Done {
         if !row.automatic
             && let Some(room) = room::by_id(tx.vault.db()?, &row.room).await?

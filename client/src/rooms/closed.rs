@@ -17,7 +17,7 @@ use crate::vault::messages::message;
 use crate::vault::messages::order::EventTime;
 use crate::vault::rooms::room::RoomRow;
 use crate::vault::rooms::{
-    changes, members, own_commits, own_key_packages, rejoins, room, teams, witnessed_changes,
+    changes, decided_rights, members, own_commits, own_key_packages, rejoins, room, teams,
 };
 
 /// Closes a room. Its history is kept.
@@ -45,7 +45,7 @@ pub(crate) async fn close(
     if room.is_over() && room.is_current() {
         let own = tx.owner.account.id();
         members::remove(tx.vault.db()?, &id, &own).await?;
-        witnessed_changes::forget(tx.vault.db()?, &room.chat, None).await?;
+        decided_rights::forget(tx.vault.db()?, &room.chat, None).await?;
         teams::forget(tx.vault.db()?, &room.chat).await?;
         // This device would not learn that the picture was replaced.
         large_pictures::stop_keeping(tx.vault.db()?, PictureOwner::Room(room.chat)).await?;

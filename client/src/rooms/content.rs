@@ -13,8 +13,8 @@ use super::authorship::Authorship;
 use super::client_tx::ClientTx;
 use super::{
     authorship, bans, chain_news, clearing, counts, device_room, device_room_history, devices, facts,
-    introduction, leaving, lost_messages, membership, message_actions, notes, profile, readmission,
-    room_events, slots, team_choice, team_leavers, timers, undecrypted, witnesses,
+    introduction, leaving, lost_messages, membership, message_actions, notes, profile, readmission, rights,
+    room_events, slots, team_choice, team_leavers, timers, twin_chats, undecrypted,
 };
 use crate::error::ClientError;
 use crate::model::body::MessageBody;
@@ -229,7 +229,10 @@ async fn take_statements(
         return Ok(());
     }
     membership::statements::take(tx, room, (by, time), said).await?;
-    witnesses::take_basis(tx, room, &by, said).await?;
+    rights::statements::take(tx, room, (by, message.device, time), said).await?;
+    if let Some(former) = &said.former {
+        twin_chats::merge(tx, room, (by, time), former).await?;
+    }
     if let Some(homes) = &said.banned {
         bans::take_homes(tx, room, &by, homes).await?;
     }

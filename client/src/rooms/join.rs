@@ -36,7 +36,7 @@ use crate::vault::rooms::room::RoomRow;
 use crate::vault::rooms::roster_checks;
 use crate::vault::rooms::successors;
 use crate::vault::rooms::{
-    awaited_members, direct_rooms, foreign_devices, joins, members, own_commits, room,
+    awaited_members, claimed_ancestors, direct_rooms, foreign_devices, joins, members, own_commits, room,
 };
 
 /// Age up to which an invitation is taken to be followed by all later commits, milliseconds.
@@ -115,6 +115,12 @@ pub(crate) async fn join(
     let mut room = enter_chat(tx, room, before.as_ref(), &known_as, &members).await?;
     if room.is_group() {
         membership::apply::entered(tx, &room.chat, order::believed(decision.time, welcome.received)).await?;
+    }
+    if room.is_group()
+        && let Some(continues) = welcome.claim.peek().ok().and_then(|claim| claim.continues)
+        && let Some(ancestors) = continues.ancestors.filter(|_| continues.room == room.room)
+    {
+        claimed_ancestors::put(tx.vault.db()?, &room.room, &ancestors).await?;
     }
     // What was sent to a device that the account has lost is for this one now.
     let is_only_device = members

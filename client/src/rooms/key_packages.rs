@@ -219,6 +219,6 @@ async fn continues(
     let chat = room::chat_id(db, room).await?;
     let previous =
         awaited_members::find(db, &chat, account).await?.map_or(succession.previous, |awaited| awaited.room);
-    let ancestors = List::new(successors::ancestors(db, room).await?).ok();
+    let ancestors = List::new(successors::descent(db, room).await?).ok();
     Ok(Some(Continues { previous, room: *room, ancestors }))
 }

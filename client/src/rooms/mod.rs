@@ -7,8 +7,8 @@
 //!   (`own_commit`).
 //! - A device that can no longer follow a room (`desync`) rejoins it (`rejoin`).
 //! - Messages that are lost on their way come again (`counts`, `lost_messages`), or their sender is told (`undelivered`).
-//! - A group can continue at another hub (`succession_rules`, `successor`, `offers`, `membership`, `missed_changes`), and a
-//!   member at another relay (`moved_accounts`, `readmission`).
+//! - A group can continue at another hub (`succession_rules`, `successor`, `offers`, `lineage`, `membership`, `rights`,
+//!   `twin_chats`), and a member at another relay (`moved_accounts`, `readmission`).
 //! - A group can follow teams (`team_rule`, `team_changes`), and outlives its owners (`owners`).
 
 pub(crate) mod account_changes;
@@ -43,10 +43,10 @@ pub(crate) mod key_packages;
 pub(crate) mod large_picture;
 pub(crate) mod leaf_renewal;
 pub(crate) mod leaving;
+pub(crate) mod lineage;
 pub(crate) mod lost_messages;
 pub(crate) mod membership;
 pub(crate) mod message_actions;
-pub(crate) mod missed_changes;
 pub(crate) mod moved_accounts;
 pub(crate) mod notes;
 pub(crate) mod offers;
@@ -57,6 +57,7 @@ pub(crate) mod prepare_change;
 pub(crate) mod profile;
 pub(crate) mod readmission;
 pub(crate) mod rejoin;
+mod rights;
 pub(crate) mod roles;
 pub(crate) mod room_events;
 pub(crate) mod shared_links;
@@ -68,7 +69,7 @@ pub(crate) mod team_choice;
 pub(crate) mod team_leavers;
 pub(crate) mod team_rule;
 pub(crate) mod timers;
+mod twin_chats;
 pub(crate) mod undecrypted;
 mod undelivered;
 pub(crate) mod welcome;
-mod witnesses;

@@ -12,7 +12,7 @@ use posthouse_spec::{AccountId, Domain, RoomId};
 
 use super::client_tx::ClientTx;
 use super::succession_rules::GroupState;
-use super::{devices, missed_changes, owners, succession_rules, team_rule, welcome};
+use super::{devices, lineage, owners, succession_rules, team_rule, welcome};
 use crate::error::ClientError;
 use crate::model::room_summary::RoomState;
 use crate::vault::account::records;
@@ -68,6 +68,7 @@ pub(crate) async fn judge(
         return Ok(Verdict::Unrelated);
     };
     let mut skipped = continues.ancestors.map_or_else(Vec::new, List::into_vec);
+    let is_rival = !skipped.is_empty() && !skipped.contains(&previous);
     skipped.truncate(skipped.iter().position(|room| *room == previous).unwrap_or(0));
     let mut succession = Succession {
         previous,
@@ -78,6 +79,8 @@ pub(crate) async fn judge(
         skipped,
         based_on: None,
         is_acting: false,
+        keeps_chat: false,
+        is_rival,
     };
     if current.is_over() {
         let was_member = team_rule::homes(tx.vault.db()?, &current).await?.contains_key(&founder);
@@ -186,7 +189,7 @@ async fn doubts(
     absent: &BTreeSet<AccountId>,
 ) -> Result<Option<BTreeMap<AccountId, Domain>>, ClientError> {
     let (Some(ours), Some(context)) = (
-        missed_changes::group_state(tx, current).await?,
+        lineage::group_state(tx, current).await?,
         owners::decided_context(tx.vault.db()?, &current.room).await?,
     ) else {
         return Ok(Some(BTreeMap::new()));
@@ -203,7 +206,7 @@ async fn doubts(
         Delivery::Decided(delivery) => Some(delivery.decided.commit),
         _ => None,
     });
-    let is_new_device = missed_changes::is_new_device(tx, current).await?;
+    let is_new_device = lineage::is_new_device(tx, current).await?;
     let (mut backer, mut could_follow) = (None, false);
     loop {
         backer = backer.max(role_of(tx, current, previous, &by).await?);

@@ -3,7 +3,7 @@
 use posthouse_spec::RoomId;
 use posthouse_spec::room::Role;
 use posthouse_spec::room::RoomContext;
-use posthouse_spec::{AccountId, Domain};
+use posthouse_spec::{AccountId, Domain, Epoch};
 
 use super::client_tx::ClientTx;
 use super::desync;
@@ -147,9 +147,13 @@ pub(crate) async fn step_down(tx: &mut ClientTx<'_>) -> Result<(), ClientError> 
             continue;
         }
         let Some(former) = decided_context(tx.vault.db()?, &previous).await? else { continue };
+        // The previous room may have got other owners since.
+        let founded = contexts::at(tx.vault.db()?, &id, Epoch(0)).await?.filter(|_| is_acting);
         let (state, _) = tx.vault.room(&id)?;
         let is_other_owner = |account: &AccountId| {
-            *account != own && former.role(account).min(state.context().role(account)) == Role::Owner
+            let was_owner =
+                founded.iter().chain([&former]).any(|context| context.role(account) == Role::Owner);
+            *account != own && was_owner && state.context().role(account) == Role::Owner
         };
         let leaves: Vec<u32> = state
             .members()

@@ -10,7 +10,7 @@ use posthouse_spec::{AccountId, RoomId};
 use super::client_tx::ClientTx;
 use crate::error::ClientError;
 use crate::model::room_change::{ChangeState, RoomChange, Who};
-use crate::vault::rooms::{changes, memberships, room};
+use crate::vault::rooms::{changes, memberships, room, successors};
 
 /// Queues a change for each account that has a role and no device in the room, if this account is
 /// an owner. It is a change of devices, which is planned from the state of the room at that time.
@@ -29,7 +29,9 @@ pub(crate) async fn end_absent(tx: &mut ClientTx<'_>, room: &RoomId) -> Result<(
     let chat = room::chat_id(tx.vault.db()?, room).await?;
     for account in absent {
         // They may not have arrived in a successor yet.
-        if chat != *room && !memberships::is_out(tx.vault.db()?, &chat, &account).await? {
+        if successors::has_moved(tx.vault.db()?, room).await?
+            && !memberships::is_out(tx.vault.db()?, &chat, &account).await?
+        {
             continue;
         }
         let change = RoomChange::Devices { member: Who::Account(account) };

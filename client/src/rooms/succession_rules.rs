@@ -6,7 +6,6 @@ use posthouse_spec::AccountId;
 use posthouse_spec::room::{Role, RoomContext};
 
 use crate::model::right::Right;
-use crate::model::room_change::{RoomChange, Who};
 
 /// Roles, rules and members of a room.
 #[derive(Clone)]
@@ -48,45 +47,6 @@ pub(crate) fn is_followed(
                 && (&new.policy, &new.banned) == (&old.policy, &old.banned)
         }
     }
-}
-
-/// Returns the change that gives a `successor` the effect of a finished one about `account`, if that is still in force in `room`.
-/// `bases` are the contexts of the former rooms before the changes that the successor has missed.
-pub(crate) fn repetition(
-    change: &RoomChange,
-    account: Option<&AccountId>,
-    bases: &[RoomContext],
-    room: &GroupState,
-    successor: &RoomContext,
-) -> Option<RoomChange> {
-    let GroupState { context, members } = room;
-    let is_in_force = match (change, account) {
-        (RoomChange::Policy { write, add, change }, _) => {
-            let now = &context.policy;
-            [(write, now.write), (add, now.add), (change, now.change)]
-                .iter()
-                .all(|(set, now)| set.is_none_or(|set| set == *now))
-        }
-        // The membership needs no repetition, but the role from an earlier one has ended.
-        (RoomChange::Add { .. }, Some(account)) => {
-            let has_ended = members.contains(account)
-                && context.role(account) == Role::Member
-                && successor.role(account) > Role::Member;
-            return has_ended
-                .then_some(RoomChange::Role { member: Who::Account(*account), role: Role::Member });
-        }
-        (RoomChange::Ban { .. }, Some(account)) => context.is_banned(account),
-        // If the successor has missed the ban too, a ban there is somebody else's.
-        (RoomChange::Unban { .. }, Some(account)) => {
-            bases.iter().any(|base| base.is_banned(account)) && !context.is_banned(account)
-        }
-        (RoomChange::Role { role, .. }, Some(account)) => {
-            members.contains(account) && context.role(account) == *role
-        }
-        (RoomChange::Transfer { .. }, Some(account)) => context.role(account) == Role::Owner,
-        (RoomChange::Remove { .. } | RoomChange::Devices { .. }, _) | (_, None) => false,
-    };
-    is_in_force.then(|| change.clone())
 }
 
 /// Returns the roles of a room in which an acting owner has `role` again. The last owner stays one.

@@ -12,8 +12,8 @@ use super::devices::Urgency;
 use super::own_commit::failed;
 use super::owners;
 use super::{
-    after_commit, create, decisions, devices, lost_messages, membership, missed_changes, moved_accounts,
-    room_events, witnesses,
+    after_commit, create, decisions, devices, lineage, lost_messages, membership, moved_accounts, rights,
+    room_events,
 };
 use crate::error::ClientError;
 use crate::model::moving::ChatNotice;
@@ -28,8 +28,8 @@ use crate::vault::rooms::room::RoomRow;
 use crate::vault::rooms::roster_checks;
 use crate::vault::rooms::successors::Succession;
 use crate::vault::rooms::{
-    applicants, awaited_members, changes, contexts, foreign_devices, invite_links, members, memberships,
-    reentries, room, successors, witnessed_changes,
+    applicants, awaited_members, changes, contexts, decided_rights, foreign_devices, invite_links, members,
+    memberships, reentries, room, successors,
 };
 
 /// Why a successor is founded.
@@ -96,8 +96,10 @@ pub(crate) async fn found(
         role,
         abandoned: false,
         skipped: Vec::new(),
-        based_on: Some(missed_changes::known_epoch(tx, base).await?.min(contained)),
+        based_on: Some(lineage::known_epoch(tx, base).await?.min(contained)),
         is_acting: role < Role::Owner && purpose != Purpose::TakeOver,
+        keeps_chat: false,
+        is_rival: false,
     };
     successors::put(tx.vault.db()?, &id, &succession, Some(tx.now)).await?;
     relink(tx, &previous.room).await?;
@@ -158,10 +160,6 @@ async fn switch(tx: &mut ClientTx<'_>, from: &RoomRow, to: &RoomRow) -> Result<(
     for leaving in members::leaving(tx.vault.db()?, &from.room).await? {
         membership::apply::left(tx, to, &leaving.account, leaving.time).await?;
     }
-    let missed = missed_changes::missed_epochs(tx.vault.db()?, from, to).await?;
-    if !is_withdrawn {
-        missed_changes::repeat(tx, &missed, from, to).await?;
-    }
     changes::move_open(tx.vault.db()?, &from.room, &to.room).await?;
     if roster_checks::find_suspect(tx.vault.db()?, &from.room).await?.is_some() {
         deferred::clear(tx.vault.db()?, &from.room).await?;
@@ -175,13 +173,15 @@ async fn switch(tx: &mut ClientTx<'_>, from: &RoomRow, to: &RoomRow) -> Result<(
     note_newcomers(tx, from, to).await?;
     let awaited = awaited_members::all(tx.vault.db()?, &to.chat).await?;
     // A device from a backup would await, and invite, people who were removed since.
-    let is_outdated = to.first_epoch.0 > 0 && missed_changes::is_new_device(tx, from).await?;
+    let is_outdated = to.first_epoch.0 > 0 && lineage::is_new_device(tx, from).await?;
     if !is_withdrawn && !is_outdated {
         awaited_members::inherit(tx.vault.db()?, &to.chat, &from.room, &to.room).await?;
-        witnesses::take_along(tx, from, to).await?;
-        witnesses::repeat(tx, &missed, from, to).await?;
+    }
+    if is_withdrawn {
+        decided_rights::forget(tx.vault.db()?, &to.chat, None).await?;
     } else {
-        witnessed_changes::forget(tx.vault.db()?, &to.chat, None).await?;
+        let missed = lineage::missed_epochs(tx.vault.db()?, from, to).await?;
+        rights::repeat::set_missed(tx, &missed, from, to).await?;
     }
     if is_withdrawn && to.state == RoomState::Active {
         // Nobody has kept the devices of a former room up to date.

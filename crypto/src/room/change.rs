@@ -4,7 +4,7 @@
 use bytes::Bytes;
 use openmls::prelude::{LeafNode, Proposal, PublicGroup, QueuedProposal, Sender, StagedCommit};
 use posthouse_spec::account::LeafClaim;
-use posthouse_spec::cbor::Cbor as _;
+use posthouse_spec::cbor::{Cbor as _, List};
 use posthouse_spec::policy::{Change, Committer, Member, evaluate};
 use posthouse_spec::room::{CommitData, RejoinClaim, RoomContext};
 use posthouse_spec::{Epoch, PublicKey, Signed};
@@ -48,8 +48,10 @@ impl EpochState<'_> {
             let room = suite::room_id(self.group.group_id())?;
             let removed: Vec<u32> = change.removes.iter().map(|gone| gone.leaf).collect();
             change.left.extend(departed(room, self.roster, aad, &removed)?);
-            change.memberships =
-                CommitData::from_cbor(aad).ok().and_then(|data| Some(data.memberships?.into_vec()));
+            if let Ok(data) = CommitData::from_cbor(aad) {
+                change.memberships = data.memberships.map(List::into_vec);
+                change.rights = data.rights.unwrap_or_default().into_vec();
+            }
         }
         let suite = suite::suite(self.group.ciphersuite())?;
         evaluate(suite, self.context, &members(self.roster), &change).map_err(RoomError::Policy)?;
@@ -156,6 +158,7 @@ fn empty_change(committer: Committer) -> Change {
         context: None,
         foreign: false,
         memberships: None,
+        rights: Vec::new(),
     }
 }
 

@@ -5,7 +5,6 @@
 //! key of the device that asked.
 
 use super::{BannedHome, ChainNews, Gap, MimiContent, Newest, Readmission};
-use crate::CommitHash;
 use crate::cbor::{Cbor as _, List, Malformed, Octets};
 use crate::directory::{TeamChoice, TeamRule};
 use crate::ids::Epoch;
@@ -13,7 +12,7 @@ use crate::ids::{AccountId, BlobName, BodyHash, DeviceId, RoomId};
 use crate::labels::AGAIN_SEAL;
 use crate::limits::{MAX_BODY, MAX_FILES, MAX_LEAVES, MAX_MEMBERSHIPS, MAX_UNREAD};
 use crate::record;
-use crate::room::Membership;
+use crate::room::{DatedRight, Membership};
 use crate::sign1::Signed;
 
 /// Media type of an [`Unread`].
@@ -52,8 +51,6 @@ record! {
         -10 => memberships: Option<List<Membership, MAX_MEMBERSHIPS>>,
         /// People whom the group's teams must not bring back, because a person has removed them or they have left.
         -11 => excluded: Option<List<AccountId, MAX_LEAVES>>,
-        /// With `based_on`: the sender's last commits of the previous room, if its relay has lost some of them.
-        -12 => commits: Option<List<CommitHash, MAX_UNREAD>>,
         /// Whether the sender asks all devices for a marker.
         -13 => wants_markers: Option<bool>,
         /// The relays of accounts that are banned from the room.
@@ -62,6 +59,10 @@ record! {
         -15 => team_choice: Option<Signed<TeamChoice>>,
         /// The members who have left the group's teams, for those who cannot read the teams.
         -16 => leavers: Option<List<AccountId, MAX_LEAVES>>,
+        /// When the room's roles, bans and rules were decided, newest first.
+        -17 => rights: Option<List<DatedRight, MAX_MEMBERSHIPS>>,
+        /// The other rooms of the group in which the sender has been.
+        -18 => former: Option<List<RoomId, MAX_UNREAD>>,
     }
 }
 

@@ -13,7 +13,8 @@ use posthouse_spec::directory::{
 };
 use posthouse_spec::peer::{deliver, hello, keys, room as peer_room};
 use posthouse_spec::room::{
-    CommitData, Departures, Membership, MembershipState, Role, RoomContext, RoomKind, Suite,
+    CommitData, DatedRight, Departures, Membership, MembershipState, RightKind, Role, RoomContext, RoomKind,
+    Suite,
 };
 use posthouse_spec::{Cbor, MessageId, Payload, TeamDigest, TeamId};
 
@@ -165,6 +166,7 @@ fn rooms(set: &mut VectorSet) {
     set.one("room-kind", "a code", &RoomKind::Own);
     set.one("role", "a code", &Role::Owner);
     set.one("membership-state", "a code", &MembershipState::Left);
+    set.one("right-kind", "a code", &RightKind::Banned);
     set.one("policy-rule", "a code", &posthouse_spec::policy::PolicyRule::SuiteLimit);
     set.one("room-policy", "the permissions in a room", &group_context().policy);
     set.one("relay-ref", "a relay by name and lineage", &relay_ref());
@@ -467,12 +469,18 @@ fn moving(set: &mut VectorSet) {
     set.put("unread/awaited", "unread", "with the members who are awaited in a successor", awaited.to_cbor());
     let added = Membership { account: bob(), state: MembershipState::Added, time: NOW };
     set.one("membership", "the decision to add somebody", &added);
-    let data = CommitData { claims: list(Vec::new()), memberships: Some(list(vec![added.clone()])) };
+    let data =
+        CommitData { claims: list(Vec::new()), memberships: Some(list(vec![added.clone()])), rights: None };
     set.one("commit-data", "of a commit that brings a member into a successor", &data);
+    let promoted =
+        DatedRight { kind: RightKind::Role, time: NOW, account: Some(bob()), role: Some(Role::Admin) };
+    set.one("dated-right", "the decision to promote somebody", &promoted);
     let banned = BannedHome { account: alice(), home: "a.example".parse().expect("a domain") };
     set.one("banned-home", "the relay of a banned account", &banned);
     let decisions = Unread {
         memberships: Some(list(vec![added])),
+        rights: Some(list(vec![promoted])),
+        former: Some(list(vec![room()])),
         banned: Some(list(vec![banned])),
         excluded: Some(list(vec![alice()])),
         ..Unread::default()

@@ -14,6 +14,7 @@ mod lives;
 mod memberships;
 mod missed_changes;
 mod moves;
+mod newcomers;
 mod outages;
 mod restores;
 mod stragglers;

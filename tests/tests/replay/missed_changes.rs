@@ -1,6 +1,6 @@
 //! Changes of roles, bans and rules that a successor lacks, while their author is away.
 
-use posthouse_client::{OldDevices, RoomChange};
+use posthouse_client::{Conversation, OldDevices, RoomChange, RoomEvent};
 use posthouse_spec::RoomId;
 use posthouse_spec::room::Role;
 
@@ -357,20 +357,6 @@ fn a_rule_comes_again_that_an_owner_has_lost_by_following_a_weaker_successor() {
 }
 
 #[test]
-fn another_owner_does_not_repeat_half_of_a_transfer() {
-    story(async |world| {
-        let group = group(world).await;
-        world.change("olga", &group, "owner", "cara").await;
-        split(world, &group).await;
-        world.change("olga", &group, "transfer", "eve").await;
-        reunite_without(world, "olga").await;
-        world.online("olga").await;
-        world.wait(120).await;
-        world.all_see("olga bob", &group, "olga:admin adam:admin bob:member cara:owner eve:owner").await;
-    });
-}
-
-#[test]
 fn the_end_of_a_repeated_ban_holds_in_a_rival_that_has_the_original() {
     story(async |world| {
         let group = group(world).await;
@@ -409,5 +395,196 @@ fn a_rule_is_not_repeated_by_those_who_know_that_its_device_is_revoked() {
         world.wait(30).await;
         reunite_without(world, "olga").await;
         assert_eq!(rules(world, &group).await, before);
+    });
+}
+
+/// The two sides of a partition choose different rules, one after the other.
+async fn conflicting_rules(world: &mut World, [first, second]: [&str; 2]) -> RoomId {
+    let group = group(world).await;
+    split(world, &group).await;
+    set_rules(world, first, &group, None, Some(Role::Member)).await;
+    set_rules(world, second, &group, None, Some(Role::Owner)).await;
+    group
+}
+
+#[test]
+fn a_later_rule_of_the_successor_is_not_replaced_even_for_a_moment() {
+    story(async |world| {
+        let group = conflicting_rules(world, ["olga", "adam"]).await;
+        let lines = async || {
+            let lines = world["bob"].history(&Conversation::Room(group)).await;
+            lines.iter().filter(|line| matches!(line.news, Some(RoomEvent::Policy { .. }))).count()
+        };
+        world.restore_links();
+        world.wait(300).await;
+        assert_eq!((rules(world, &group).await, lines().await), ([Role::Member, Role::Owner], 1));
+    });
+}
+
+#[test]
+fn a_later_rule_of_the_former_room_counts_although_its_author_is_lost() {
+    story(async |world| {
+        let group = conflicting_rules(world, ["adam", "olga"]).await;
+        reunite_without(world, "olga").await;
+        assert_eq!(rules(world, &group).await, [Role::Member, Role::Owner]);
+    });
+}
+
+#[test]
+fn another_owner_repeats_a_transfer_whose_author_is_lost() {
+    story(async |world| {
+        let group = group(world).await;
+        world.change("olga", &group, "owner", "cara").await;
+        split(world, &group).await;
+        world.change("olga", &group, "transfer", "eve").await;
+        reunite_without(world, "olga").await;
+        world.all_see("bob eve", &group, "olga:admin adam:admin bob:member cara:owner eve:owner").await;
+        world.online("olga").await;
+        world.wait(120).await;
+        world.all_see("olga bob", &group, "olga:admin adam:admin bob:member cara:owner eve:owner").await;
+    });
+}
+
+#[test]
+fn a_waiting_demotion_ends_a_missed_promotion_for_the_other_owners_too() {
+    story(async |world| {
+        let group = group(world).await;
+        world.change("olga", &group, "owner", "cara").await;
+        split(world, &group).await;
+        world.change("olga", &group, "admin", "eve").await;
+        world.offline("cara").await;
+        reunite_without(world, "olga").await;
+        world.change("olga", &group, "member", "eve").await;
+        for name in ["olga", "cara"] {
+            world.online(name).await;
+            world.wait(120).await;
+        }
+        world.all_see("olga bob", &group, "olga:owner adam:admin bob:member cara:owner eve:member").await;
+    });
+}
+
+/// The seed chooses who moves the group, what the three owners decide, and in which order they come back.
+#[test]
+fn the_latest_of_many_decisions_on_three_sides_count() {
+    const OWNERS: [&str; 3] = ["olga", "adam", "cara"];
+    const ROLES: [Role; 3] = [Role::Member, Role::Admin, Role::Owner];
+    story(async |world| {
+        world.add_people("olga@a adam@b cara@c bob@b eve@a").await;
+        let group = world.group("olga", "adam cara bob eve").await;
+        for (what, whom) in [("owner", "adam"), ("owner", "cara"), ("ban", "eve")] {
+            world.change("olga", &group, what, whom).await;
+        }
+        for (one, other) in [("a", "b"), ("a", "c"), ("b", "c")] {
+            world.cut(one, other);
+        }
+        for name in &OWNERS[rand::random_range(0..2)..] {
+            world.move_group(name, &group).await;
+        }
+        world.wait(60).await;
+        // Bob's role, the role that may add people, and the number of bans.
+        let mut latest = [0, 1, 1];
+        let mut views = [latest; 3];
+        for _ in 0..8 {
+            let (owner, subject) = (rand::random_range(0..3), rand::random_range(0..3));
+            let (by, value) = (OWNERS[owner], (views[owner][subject] + 1) % [3, 3, 2][subject]);
+            (views[owner][subject], latest[subject]) = (value, value);
+            match subject {
+                0 => world.change(by, &group, ROLES[value].name(), "bob").await,
+                1 => set_rules(world, by, &group, None, Some(ROLES[value])).await,
+                _ => world.change(by, &group, ["unban", "ban"][value], "eve").await,
+            }
+            world.wait(30).await;
+        }
+        let late = OWNERS[rand::random_range(0..3)];
+        reunite_without(world, late).await;
+        world.online(late).await;
+        world.wait(600).await;
+        let roles = format!("olga:owner adam:owner cara:owner bob:{}", ROLES[latest[0]].name());
+        world.all_see("olga adam cara bob", &group, &roles).await;
+        assert_eq!((rules(world, &group).await[1], bans(world, &group).await), (ROLES[latest[1]], latest[2]));
+    });
+}
+
+/// Adam moves the group before he has read what its owners have done meanwhile.
+async fn move_unaware(world: &mut World, group: &RoomId) {
+    for name in ["olga", "cara", "eve"] {
+        world.offline(name).await;
+    }
+    world.move_group("adam", group).await;
+    world.online("adam").await;
+    world.wait(120).await;
+}
+
+#[test]
+fn a_founder_catches_up_with_two_transfers() {
+    story(async |world| {
+        let group = group(world).await;
+        world.offline("adam").await;
+        world.change("olga", &group, "transfer", "eve").await;
+        world.change("eve", &group, "admin", "bob").await;
+        world.change("eve", &group, "transfer", "cara").await;
+        move_unaware(world, &group).await;
+        world.all_see("adam bob", &group, "olga:admin adam:admin bob:admin cara:owner eve:admin").await;
+    });
+}
+
+#[test]
+fn a_transfer_counts_although_its_author_has_left_since() {
+    story(async |world| {
+        let group = group(world).await;
+        world.offline("adam").await;
+        world.change("olga", &group, "transfer", "eve").await;
+        world["olga"].client.leave(&group).await.expect("she is a member");
+        world.wait(60).await;
+        move_unaware(world, &group).await;
+        world.all_see("adam bob", &group, "adam:admin bob:member cara:member eve:owner").await;
+    });
+}
+
+#[test]
+fn an_owner_stays_one_if_the_other_side_has_removed_the_recipient_of_her_transfer() {
+    story(async |world| {
+        let group = group(world).await;
+        split(world, &group).await;
+        world.change("olga", &group, "transfer", "eve").await;
+        world.change("adam", &group, "remove", "eve").await;
+        world.restore_links();
+        world.wait(120).await;
+        world["olga"]
+            .client
+            .follow_room(&group, None)
+            .await
+            .expect("she is asked, because an owner is missing");
+        world.wait(120).await;
+        world.all_see("olga adam", &group, "olga:owner adam:admin bob:member cara:member").await;
+    });
+}
+
+#[test]
+fn a_ban_counts_although_its_author_was_an_admin_only_during_the_partition() {
+    story(async |world| {
+        let group = group(world).await;
+        split(world, &group).await;
+        for (by, what, whom) in
+            [("olga", "admin", "cara"), ("cara", "ban", "eve"), ("olga", "member", "cara")]
+        {
+            world.change(by, &group, what, whom).await;
+        }
+        reunite_without(world, "olga").await;
+        assert_eq!(bans(world, &group).await, 1);
+    });
+}
+
+#[test]
+fn a_later_decision_counts_although_it_has_changed_nothing_on_its_side() {
+    story(async |world| {
+        let group = group(world).await;
+        world.change("olga", &group, "owner", "adam").await;
+        split(world, &group).await;
+        world.change("olga", &group, "admin", "eve").await;
+        world.change("adam", &group, "member", "eve").await;
+        world.restore_links();
+        world.wait(300).await;
+        world.all_see("olga adam", &group, "olga:owner adam:owner bob:member cara:member eve:member").await;
     });
 }

@@ -12,7 +12,7 @@ use crate::model::room::RoomEvent;
 use crate::model::room_change::{ChangeState, RoomChange, Who};
 use crate::model::room_summary::RoomState;
 use crate::rooms::client_tx::ClientTx;
-use crate::rooms::{closed, owners, room_events, shared_links, team_rule, witnesses};
+use crate::rooms::{closed, owners, rights, room_events, shared_links, team_rule};
 use crate::vault::delivery::sent_counts::{self, Marker};
 use crate::vault::messages::order::EventTime;
 use crate::vault::people::requests;
@@ -69,7 +69,7 @@ pub(super) async fn end_rights(
     membership: &Membership,
 ) -> Result<(), ClientError> {
     let account = &membership.account;
-    witnesses::end_role(tx, &room.chat, account).await?;
+    rights::repeat::end_role(tx, &room.chat, account).await?;
     team_rule::went(tx, room, account, membership.state).await?;
     if let Some(chain) = tx.account_of(account).await? {
         sent_counts::remove_audience(tx.vault.db()?, Some(&room.room), &chain).await?;
@@ -324,7 +324,7 @@ async fn tell_former_rooms(
     membership: &Membership,
     source: Option<&AccountId>,
 ) -> Result<(), ClientError> {
-    if membership.state != MembershipState::Removed || room.chat == room.current {
+    if membership.state != MembershipState::Removed {
         return Ok(());
     }
     let ancestors = successors::ancestors(tx.vault.db()?, &room.current).await?;

@@ -8,7 +8,7 @@ use super::{apply, rules};
 use crate::error::ClientError;
 use crate::model::room_change::{RoomChange, Who};
 use crate::rooms::client_tx::ClientTx;
-use crate::rooms::{missed_changes, owners, team_rule, witnesses};
+use crate::rooms::{lineage, owners, rights, team_rule};
 use crate::vault::delivery::sent_counts;
 use crate::vault::rooms::changes::Automatic;
 use crate::vault::rooms::room::RoomRow;
@@ -38,7 +38,7 @@ pub(crate) async fn take(
         } else if is_news {
             apply::expect(tx, room, &leaf.account, &leaf.home).await?;
             sent_counts::add_device(tx.vault.db()?, &room.room, &leaf.device).await?;
-            if witnesses::founding(tx, room).await?.is_some() {
+            if lineage::founding(tx, room).await?.is_some_and(|next| next.previous == room.room) {
                 // They are invited with the others, while this account still acts as an owner.
                 changes::hasten_carried(tx.vault.db()?, &leaf.account).await?;
             }
@@ -64,7 +64,7 @@ pub(crate) async fn take(
         }
     }
     if let Some(context) = commit.change.context.as_ref().filter(|_| room.is_current()) {
-        let completed = witnesses::completed(tx, &room.chat, context.clone()).await?;
+        let completed = rights::repeat::completed(tx, room, context.clone()).await?;
         for account in awaited_members::all(tx.vault.db()?, &room.chat).await? {
             let unban = RoomChange::Unban { member: Who::Account(account) };
             if context.is_banned(&account)
@@ -93,7 +93,7 @@ async fn learn(
     account: &AccountId,
     effect: MembershipState,
 ) -> Result<bool, ClientError> {
-    let is_founder = room.chat != room.room && missed_changes::is_founder(tx, room, &commit.by)?;
+    let is_founder = room.chat != room.room && lineage::is_founder(tx, room, &commit.by)?;
     let (db, by, adds) = (tx.vault.db()?, &commit.by, effect == MembershipState::Added);
     let known = memberships::of(db, &room.chat, account).await?;
     let Some(context) = owners::decided_context(db, &room.current).await? else { return Ok(false) };
@@ -144,7 +144,7 @@ async fn learn(
     let counts = room.is_current()
         || memberships::belongs(db, room, by).await?
             && (rules::may_decide(&context, by, &membership)
-                || rules::may_decide(&witnesses::completed(tx, &room.chat, context).await?, by, &membership));
+                || rules::may_decide(&rights::repeat::completed(tx, room, context).await?, by, &membership));
     Ok(counts && apply::learn(tx, room, &membership, Some(by)).await?)
 }
 

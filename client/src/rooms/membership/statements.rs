@@ -2,15 +2,15 @@
 
 use posthouse_spec::cbor::List;
 use posthouse_spec::content::Unread;
-use posthouse_spec::limits::MAX_MEMBERSHIPS;
+use posthouse_spec::limits::{MAX_MEMBERSHIPS, MAX_UNREAD};
 use posthouse_spec::room::{Membership, MembershipState, Role, RoomContext};
-use posthouse_spec::{AccountId, Epoch, Millis};
+use posthouse_spec::{AccountId, Millis};
 
 use super::{apply, rules};
 use crate::error::ClientError;
-use crate::model::room_change::RoomChange;
+use crate::model::room_change::{ChangeState, RoomChange};
 use crate::rooms::client_tx::ClientTx;
-use crate::rooms::{closed, missed_changes, owners, team_rule};
+use crate::rooms::{closed, lineage, owners, rights, team_rule};
 use crate::vault::delivery::sent_counts::{self, Marker};
 use crate::vault::messages::order::EventTime;
 use crate::vault::rooms::room::RoomRow;
@@ -33,10 +33,10 @@ pub(crate) async fn announce(tx: &mut ClientTx<'_>, room: &RoomRow) -> Result<()
     for account in &awaited {
         stated.push(memberships::of(db, &room.chat, account).await?.membership);
     }
-    let has_moved = room.chat != room.room;
-    if has_moved
-        && contexts::newest(db, &room.room).await?.is_some_and(|context| context.role(&own) >= Role::Admin)
-    {
+    let has_moved = successors::has_moved(db, &room.room).await?;
+    let is_admin = has_moved
+        && contexts::newest(db, &room.room).await?.is_some_and(|context| context.role(&own) >= Role::Admin);
+    if is_admin {
         let all = memberships::all(db, &room.chat).await?.into_iter().map(|row| row.membership);
         let is_recent = |known: &Membership| {
             known.account != own && now < known.time.after(RECENT_MS) && !stated.contains(known)
@@ -44,11 +44,36 @@ pub(crate) async fn announce(tx: &mut ClientTx<'_>, room: &RoomRow) -> Result<()
         stated.extend(all.filter(is_recent).take(MAX_MEMBERSHIPS).collect::<Vec<_>>());
     }
     tell(tx, room, &stated).await?;
+    if is_admin || has_moved && has_founded(tx, room).await? {
+        let rights = rights::statements::in_force(tx, room, Millis(now.0.saturating_sub(RECENT_MS))).await?;
+        let former = successors::former_rooms(tx.vault.db()?, &room.chat).await?;
+        let former = List::new(former.into_iter().take(MAX_UNREAD).collect()).ok();
+        tx.tell_of_members(&room.room, &Unread { rights, former, ..Unread::default() }).await?;
+    }
     if has_moved && room.first_epoch.0 == 0 {
-        let basis = Unread { awaited: List::new(awaited).ok(), ..missed_changes::basis(tx, room).await? };
-        tx.tell(&room.room, &basis).await?;
+        let based_on = successors::find(tx.vault.db()?, &room.room).await?.and_then(|found| found.based_on);
+        tx.tell(&room.room, &Unread { awaited: List::new(awaited).ok(), based_on, ..Unread::default() })
+            .await?;
     }
     Ok(())
+}
+
+/// Announces again if a member of the current room has made a commit in a former one. They may take the two rooms for two groups.
+pub(crate) async fn recall(tx: &mut ClientTx<'_>, room: &RoomRow, by: &AccountId) -> Result<(), ClientError> {
+    if !room.is_current() && members::find(tx.vault.db()?, &room.current, by).await?.is_some() {
+        sent_counts::want_marker(tx.vault.db()?, &room.current, Marker::IfCounted).await?;
+        tx.work = true;
+    }
+    Ok(())
+}
+
+/// Checks whether this device has founded any room of a group.
+async fn has_founded(tx: &mut ClientTx<'_>, room: &RoomRow) -> Result<bool, ClientError> {
+    let (db, mut has_founded) = (tx.vault.db()?, room.first_epoch.0 == 0);
+    for former in successors::former_rooms(db, &room.chat).await? {
+        has_founded |= room::by_id(db, &former).await?.is_some_and(|former| former.first_epoch.0 == 0);
+    }
+    Ok(has_founded)
 }
 
 async fn tell(tx: &mut ClientTx<'_>, room: &RoomRow, stated: &[Membership]) -> Result<(), ClientError> {
@@ -144,8 +169,9 @@ pub(crate) async fn keep_own_removals(
     let Some(rule) = said.teams.as_ref().filter(|_| !room.is_current() && adder != own) else {
         return Ok(());
     };
-    for row in changes::done_since(tx.vault.db()?, &room.current, Epoch(0)).await? {
+    for row in changes::in_state(tx.vault.db()?, &room.current, ChangeState::Done).await? {
         if let (RoomChange::Remove { .. }, Some(account)) = (row.change, row.account)
+            && !row.automatic
             && rule.teams.iter().any(|team| team.members.contains(&account))
             && !said.excluded.as_ref().is_some_and(|excluded| excluded.contains(&account))
             && memberships::of(tx.vault.db()?, &room.chat, &account).await?.source == Some(adder)
@@ -189,12 +215,12 @@ async fn await_from_backup(
     by: &AccountId,
     listed: &[AccountId],
 ) -> Result<(), ClientError> {
-    if listed.is_empty() || !room.is_current() || !missed_changes::is_founder(tx, room, by)? {
+    if listed.is_empty() || !room.is_current() || !lineage::is_founder(tx, room, by)? {
         return Ok(());
     }
     for former in successors::former_rooms(tx.vault.db()?, &room.chat).await? {
         let Some(former) = room::by_id(tx.vault.db()?, &former).await? else { continue };
-        if !missed_changes::is_new_device(tx, &former).await? {
+        if !lineage::is_new_device(tx, &former).await? {
             continue;
         }
         for account in listed {
@@ -251,7 +277,7 @@ async fn take_list(
 ) -> Result<(), ClientError> {
     let own = tx.owner.account.id();
     let Some(context) = owners::decided_context(tx.vault.db()?, &room.room).await? else { return Ok(()) };
-    if !room.is_current() || !missed_changes::is_founder(tx, room, by)? {
+    if !room.is_current() || !lineage::is_founder(tx, room, by)? {
         return Ok(());
     }
     for account in awaited_members::all(tx.vault.db()?, &room.chat).await? {

@@ -55,6 +55,8 @@ const MIGRATIONS: &[(i64, &str, &str)] = &[
     (38, "former homes", include_str!("../../../migrations/0038_former_homes.sql")),
     (39, "team reports", include_str!("../../../migrations/0039_team_reports.sql")),
     (40, "witnessed changes", include_str!("../../../migrations/0040_witnessed_changes.sql")),
+    (41, "decided rights", include_str!("../../../migrations/0041_decided_rights.sql")),
+    (42, "claimed ancestors", include_str!("../../../migrations/0042_claimed_ancestors.sql")),
 ];
 
 /// The table of applied migrations, in the format of sqlx, by which earlier versions recognise a newer vault.
@@ -181,5 +183,31 @@ mod tests {
         let all = "SELECT group_concat(concat_ws(' ', hex(account), state, time, back NOT NULL, may_return)) FROM memberships";
         assert_eq!(text(all), "E1 2 77 1 0,E2 3 0 0 1");
         assert_eq!(text("SELECT group_concat(hex(account)) FROM awaited_members"), "B1");
+    }
+
+    #[test]
+    fn the_last_finished_changes_of_version_0_3_0_become_decided_rights() {
+        let db = Connection::open_in_memory().unwrap();
+        for (version, _, statements) in MIGRATIONS {
+            db.execute_batch(statements).unwrap();
+            if *version == 33 {
+                let stored = r#"
+                    INSERT INTO rooms (room, kind, suite, state, hub, epoch, first_epoch, created)
+                        VALUES (x'01', 2, 1, 'active', 'a.example', 3, 0, 0);
+                    INSERT INTO changes (room, change, account, state, created) VALUES
+                        (x'01', '{"want":"ban","member":"eve@a.example"}', x'e1', 'done', 1),
+                        (x'01', '{"want":"unban","member":"eve@a.example"}', x'e1', 'done', 2),
+                        (x'01', '{"want":"policy","write":"admin","add":"owner"}', NULL, 'done', 3),
+                        (x'01', '{"want":"role","member":"b1","role":"admin"}', x'b1', 'refused', 4);"#;
+                db.execute_batch(stored).unwrap();
+            }
+        }
+        let all = "SELECT group_concat(concat_ws(' ', subject, committed, change), ';') FROM decided_rights";
+        let expected = [
+            r#"add 3 {"want":"policy","add":"owner"}"#,
+            r#"ban/e1 2 {"want":"unban","member":"e1"}"#,
+            r#"write 3 {"want":"policy","write":"admin"}"#,
+        ];
+        assert_eq!(db.query_row(all, [], |row| row.get::<_, String>(0)).unwrap(), expected.join(";"));
     }
 }

@@ -2,7 +2,6 @@
 
 use std::collections::BTreeSet;
 
-use posthouse_spec::Epoch;
 use posthouse_spec::{AccountId, Millis, RoomId};
 
 use crate::error::VaultError;
@@ -183,6 +182,16 @@ pub(crate) async fn delay(
     sql::query("UPDATE changes SET due = ?, reason = ? WHERE id = ?")
         .bind(int(due.0))
         .bind(why)
+        .bind(int(change))
+        .execute(db)
+        .await?;
+    Ok(())
+}
+
+/// Delays a change for a moment. Without a reason, a sync waits for it.
+pub(crate) async fn set_due(db: &mut SqliteConnection, change: u64, due: Millis) -> Result<(), VaultError> {
+    sql::query("UPDATE changes SET due = ? WHERE id = ?")
+        .bind(int(due.0))
         .bind(int(change))
         .execute(db)
         .await?;
@@ -379,7 +388,7 @@ pub(crate) async fn is_open(
     Ok(sql::query_scalar("SELECT EXISTS (SELECT 1 FROM changes WHERE room = ? AND change = ? AND state IN ('waiting', 'deciding'))").bind(room.as_bytes().as_slice()).bind(json_column(&Some(change))?).fetch_one(db).await?)
 }
 
-/// Moves the user's open changes to the room that replaces theirs. Those that are done stay, because they may have to be repeated.
+/// Moves the user's open changes to the room that replaces theirs.
 pub(crate) async fn move_open(
     db: &mut SqliteConnection,
     from: &RoomId,
@@ -392,60 +401,6 @@ pub(crate) async fn move_open(
     sql::query("UPDATE changes SET room = ?, state = 'waiting', reason = NULL, due = 0, attempts = 0 WHERE room = ? AND state <> 'done'")
         .bind(to.as_bytes().as_slice()).bind(from.as_bytes().as_slice()).execute(db).await?;
     Ok(())
-}
-
-/// Records the epoch that the commit of a change has ended.
-pub(crate) async fn set_epoch(
-    db: &mut SqliteConnection,
-    change: u64,
-    epoch: Epoch,
-) -> Result<(), VaultError> {
-    sql::query("UPDATE changes SET epoch = ? WHERE id = ?")
-        .bind(int(epoch.0))
-        .bind(int(change))
-        .execute(db)
-        .await?;
-    Ok(())
-}
-
-/// Returns the finished changes that the user has made in a room, in an epoch or later.
-pub(crate) async fn done_since(
-    db: &mut SqliteConnection,
-    room: &RoomId,
-    since: Epoch,
-) -> Result<Vec<ChangeRow>, VaultError> {
-    let rows = sql::query(select!(
-        "room = ? AND state = 'done' AND NOT automatic AND coalesce(epoch, 0) >= ? ORDER BY id"
-    ));
-    let rows = rows.bind(room.as_bytes().as_slice()).bind(int(since.0)).fetch_all(db).await?;
-    rows.iter().map(read).collect()
-}
-
-/// Lets a finished change be made again in another room. It keeps its place among the user's other changes.
-pub(crate) async fn repeat(
-    db: &mut SqliteConnection,
-    id: u64,
-    change: &RoomChange,
-    room: &RoomId,
-) -> Result<(), VaultError> {
-    let statement = "UPDATE changes SET room = ?, change = ?, state = 'waiting', reason = NULL, due = 0,
-        attempts = 0, epoch = 0 WHERE id = ?";
-    sql::query(statement)
-        .bind(room.as_bytes().as_slice())
-        .bind(json_column(&Some(change))?)
-        .bind(int(id))
-        .execute(db)
-        .await?;
-    Ok(())
-}
-
-/// Returns the open changes that [`repeat`] has queued. No other open change has an epoch.
-pub(crate) async fn open_repetitions(
-    db: &mut SqliteConnection,
-    room: &RoomId,
-) -> Result<Vec<ChangeRow>, VaultError> {
-    let rows = sql::query(select!("room = ? AND state IN ('waiting', 'deciding') AND epoch IS NOT NULL"));
-    rows.bind(room.as_bytes().as_slice()).fetch_all(db).await?.iter().map(read).collect()
 }
 
 /// Returns the accounts that are being added, removed or given a role, or for which that was refused within the last minutes. What

@@ -43,6 +43,11 @@ CREATE TEMP TRIGGER IF NOT EXISTS chat_room_changed AFTER UPDATE OF state, curre
 WHEN new.state <> old.state OR new.current IS NOT old.current BEGIN
     INSERT INTO chat_log (conversation) VALUES (coalesce(new.peer, new.chat, new.room));
 END;
+-- A chat that is merged into another one leaves the list.
+CREATE TEMP TRIGGER IF NOT EXISTS chat_merged AFTER UPDATE OF chat ON rooms
+WHEN old.chat IS NULL AND new.chat IS NOT NULL AND EXISTS (SELECT 1 FROM messages WHERE room = old.room AND kind <> 'control') BEGIN
+    INSERT INTO chat_log (conversation, erased) VALUES (new.chat, 1);
+END;
 CREATE TEMP TRIGGER IF NOT EXISTS chat_applicant AFTER INSERT ON applicants BEGIN
     INSERT INTO chat_log (conversation) SELECT coalesce(chat, room) FROM rooms WHERE room = new.room;
 END;

@@ -6,7 +6,7 @@ use posthouse_spec::room::RoomContext;
 use posthouse_spec::{Epoch, RoomId};
 
 use crate::error::VaultError;
-use crate::vault::db::columns::{cbor, int, number};
+use crate::vault::db::columns::{cbor, int};
 use crate::vault::db::sql::{self, SqliteConnection};
 
 /// Maximum number of contexts that are kept for each room. Messages of earlier epochs cannot be
@@ -64,15 +64,4 @@ pub(crate) async fn newest(
     room: &RoomId,
 ) -> Result<Option<RoomContext>, VaultError> {
     at(db, room, Epoch(u64::MAX)).await
-}
-
-/// Returns the context of a room in an epoch, or the oldest one if that is unknown.
-pub(crate) async fn nearest(
-    db: &mut SqliteConnection,
-    room: &RoomId,
-    epoch: Epoch,
-) -> Result<Option<RoomContext>, VaultError> {
-    let query = sql::query("SELECT coalesce(min(epoch), 0) AS oldest FROM contexts WHERE room = ?");
-    let oldest = number(&query.bind(room.as_bytes().as_slice()).fetch_one(&mut *db).await?, "oldest")?;
-    at(db, room, epoch.max(Epoch(oldest))).await
 }

@@ -55,22 +55,6 @@ pub(crate) async fn commits(db: &mut SqliteConnection, room: &RoomId) -> Result<
     rows.fetch_all(db).await?.iter().map(|row| id(row, "hash", CommitHash::from_slice)).collect()
 }
 
-/// Returns the epoch after the last of these commits that this device has merged too.
-pub(crate) async fn last_shared_epoch(
-    db: &mut SqliteConnection,
-    room: &RoomId,
-    commits: &[CommitHash],
-) -> Result<Option<Epoch>, VaultError> {
-    let rows = sql::query("SELECT epoch, hash FROM commit_log WHERE room = ? ORDER BY epoch DESC")
-        .bind(room.as_bytes().as_slice());
-    for row in rows.fetch_all(db).await? {
-        if commits.contains(&id(&row, "hash", CommitHash::from_slice)?) {
-            return Ok(Some(Epoch(number(&row, "epoch")?).next()));
-        }
-    }
-    Ok(None)
-}
-
 /// Checks whether this device has ended an epoch with another commit.
 pub(crate) async fn has_other_commit(
     db: &mut SqliteConnection,

@@ -12,6 +12,7 @@ use posthouse_spec::room::Role;
 use posthouse_spec::{AccountId, Domain, Millis, RoomId};
 use serde::{Deserialize, Serialize};
 
+use super::claimed_ancestors;
 use crate::error::VaultError;
 use crate::model::serde_names;
 use crate::vault::account::records;
@@ -46,6 +47,12 @@ pub(crate) struct Succession {
     /// Whether the founder is an owner only until another one has been invited.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub(crate) is_acting: bool,
+    /// Whether it had a chat of its own before it was followed. The group then keeps that chat, with its settings.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub(crate) keeps_chat: bool,
+    /// Whether `previous` is no ancestor, but a rival that has lost. A newcomer to that rival knows no other room.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub(crate) is_rival: bool,
 }
 
 /// The rank of a successor is the role that its founder had. It is a part of the room id, so that all devices agree on it, whoever
@@ -116,6 +123,36 @@ pub(crate) async fn ancestors(db: &mut SqliteConnection, room: &RoomId) -> Resul
     Ok(rooms)
 }
 
+/// Returns the ancestors of a room as the whole group knows them: with those from before this account's time, and without rivals.
+pub(crate) async fn descent(db: &mut SqliteConnection, room: &RoomId) -> Result<Vec<RoomId>, VaultError> {
+    let mut rooms = vec![*room];
+    for ancestor in ancestors(db, room).await? {
+        if find(db, rooms.last().unwrap_or(room)).await?.is_some_and(|found| found.is_rival) {
+            break;
+        }
+        rooms.push(ancestor);
+    }
+    rooms.extend(claimed_ancestors::of(db, rooms.last().unwrap_or(room)).await?.into_vec());
+    Ok(rooms.into_iter().skip(1).take(MAX_ANCESTORS).collect())
+}
+
+/// Checks whether a room is a successor, even if this account has joined the group in it.
+pub(crate) async fn has_moved(db: &mut SqliteConnection, room: &RoomId) -> Result<bool, VaultError> {
+    let query = sql::query_scalar(
+        "SELECT EXISTS (SELECT 1 FROM rooms WHERE room = ?1 AND chat NOT NULL) OR ?1 IN (SELECT room FROM claimed_ancestors)",
+    );
+    Ok(query.bind(room.as_bytes().as_slice()).fetch_one(db).await?)
+}
+
+/// Checks whether a room wins against another one. Each comes with its ancestors, and they must have a room in common.
+pub(crate) fn wins(ours: &[RoomId], theirs: &[RoomId]) -> bool {
+    let Some(common) = ours.iter().find(|room| theirs.contains(room)) else { return false };
+    let step = |rooms: &[RoomId]| {
+        rooms.iter().take_while(|room| *room != common).last().map(|room| (rank(room), Reverse(*room)))
+    };
+    step(ours) > step(theirs)
+}
+
 /// Returns the rooms of a group other than its current one.
 pub(crate) async fn former_rooms(
     db: &mut SqliteConnection,
@@ -139,7 +176,7 @@ pub(crate) async fn link(db: &mut SqliteConnection) -> Result<(), VaultError> {
         {
             succession.skipped.push(succession.previous);
             succession.skipped.extend(&missed.skipped);
-            succession.previous = missed.previous;
+            (succession.previous, succession.is_rival) = (missed.previous, missed.is_rival);
         }
         let fits: bool = sql::query_scalar(
             "SELECT EXISTS (SELECT 1 FROM rooms s, rooms p
@@ -161,23 +198,29 @@ pub(crate) async fn link(db: &mut SqliteConnection) -> Result<(), VaultError> {
         all.iter().flat_map(|(room, succession)| [*room, succession.previous]).collect();
     for room in rooms {
         let Some(first) = first_room(&all, room) else { continue };
-        let current = current_room(&all, first);
+        let (chat, current) = (chat_room(&all, first), current_room(&all, first));
         let changed = sql::query(
             "UPDATE rooms SET chat = nullif(?2, ?1), current = nullif(?3, ?1)
              WHERE room = ?1 AND (coalesce(chat, ?1) <> ?2 OR coalesce(current, ?1) <> ?3)",
         )
         .bind(room.as_bytes().as_slice())
-        .bind(first.as_bytes().as_slice())
+        .bind(chat.as_bytes().as_slice())
         .bind(current.as_bytes().as_slice())
         .execute(&mut *db)
         .await?;
-        if changed.rows_affected() > 0 && room != first {
-            // A recovered device can be in a successor before it learns of the previous room.
-            sql::query("UPDATE OR IGNORE messages SET room = ? WHERE room = ? AND kind <> 'control'")
-                .bind(first.as_bytes().as_slice())
-                .bind(room.as_bytes().as_slice())
-                .execute(&mut *db)
-                .await?;
+        if changed.rows_affected() > 0 && room != chat {
+            // A newcomer or a recovered device can be in two rooms before it learns that they are one group.
+            for statement in [
+                "UPDATE OR IGNORE messages SET room = ? WHERE room = ? AND kind <> 'control'",
+                "UPDATE OR IGNORE marks SET conversation = ? WHERE conversation = ?",
+                "UPDATE OR IGNORE privacy SET conversation = ? WHERE conversation = ?",
+            ] {
+                sql::query(statement)
+                    .bind(chat.as_bytes().as_slice())
+                    .bind(room.as_bytes().as_slice())
+                    .execute(&mut *db)
+                    .await?;
+            }
         }
     }
     // Nobody adds a device to a former room.
@@ -216,6 +259,14 @@ fn first_room(all: &BTreeMap<RoomId, Succession>, room: RoomId) -> Option<RoomId
     earlier.take(all.len() + 1).find(|room| !all.contains_key(room))
 }
 
+/// Returns the room whose id the chat of a group has.
+fn chat_room(all: &BTreeMap<RoomId, Succession>, first: RoomId) -> RoomId {
+    let depth =
+        |room: RoomId| std::iter::successors(Some(room), |room| Some(all.get(room)?.previous)).count();
+    let keeping = all.iter().filter(|(room, next)| next.keeps_chat && first_room(all, **room) == Some(first));
+    keeping.map(|(room, _)| *room).max_by_key(|room| depth(*room)).unwrap_or(first)
+}
+
 /// Returns the current room of a group. Of two successors of a room, that of the higher rank wins, and then the lower id.
 fn current_room(all: &BTreeMap<RoomId, Succession>, first: RoomId) -> RoomId {
     let ways = all
@@ -226,13 +277,20 @@ fn current_room(all: &BTreeMap<RoomId, Succession>, first: RoomId) -> RoomId {
 }
 
 /// Returns the steps from the first room of a group to a successor, or `None` if one was abandoned. The greater way wins.
-fn way_to(all: &BTreeMap<RoomId, Succession>, mut room: RoomId) -> Option<Vec<(Role, Reverse<RoomId>)>> {
+fn way_to(
+    all: &BTreeMap<RoomId, Succession>,
+    mut room: RoomId,
+) -> Option<Vec<(bool, Role, Reverse<RoomId>)>> {
     let mut way = Vec::new();
     while let Some(succession) = all.get(&room) {
         if succession.abandoned {
             return None;
         }
-        way.extend([&room].into_iter().chain(&succession.skipped).map(|step| (rank(step), Reverse(*step))));
+        way.extend(
+            [&room].into_iter().chain(&succession.skipped).map(|step| (false, rank(step), Reverse(*step))),
+        );
+        // The successors of a room that has lost lose with it.
+        way.last_mut()?.0 = succession.is_rival;
         room = succession.previous;
     }
     way.reverse();
@@ -272,6 +330,8 @@ mod tests {
                     skipped: Vec::new(),
                     based_on: None,
                     is_acting: false,
+                    keeps_chat: false,
+                    is_rival: false,
                 },
             )
         };
@@ -299,6 +359,23 @@ mod tests {
             missed.get_mut(&room(8)).unwrap().skipped = vec![room(skipped)];
             assert_eq!([whole, missed].map(|all| current_room(&all, room(0))), [room(winner); 2]);
         }
+    }
+
+    #[test]
+    fn for_a_newcomer_too_the_successors_of_a_losing_room_lose() {
+        let mut all = tree(&[(7, 4), (7, 2)]);
+        assert_eq!(current_room(&all, room(7)), room(2));
+        all.get_mut(&room(4)).unwrap().is_rival = true;
+        assert_eq!(current_room(&all, room(7)), room(4));
+    }
+
+    #[test]
+    fn a_room_wins_by_its_first_step_from_a_common_ancestor() {
+        let rooms = |numbers: &[u8]| numbers.iter().copied().map(room).collect::<Vec<_>>();
+        let both = |one, other| (wins(&rooms(one), &rooms(other)), wins(&rooms(other), &rooms(one)));
+        assert_eq!(both(&[3, 8, 0], &[2, 1, 0]), (true, false));
+        assert_eq!(both(&[3, 0], &[0]), (true, false));
+        assert_eq!(both(&[2, 0], &[1, 9]), (false, false));
     }
 
     #[test]

@@ -13,7 +13,7 @@ use openmls::prelude::{
 use openmls_traits::OpenMlsProvider as _;
 use posthouse_spec::cbor::Octets;
 use posthouse_spec::policy::Change;
-use posthouse_spec::room::{LeaveClaim, Membership, RoomContext};
+use posthouse_spec::room::{DatedRight, LeaveClaim, Membership, RoomContext};
 use posthouse_spec::{CommitHash, Epoch, Signed};
 
 use super::leaf::to_bytes;
@@ -67,6 +67,8 @@ pub struct CommitContents {
     pub renew: bool,
     /// The decisions that the commit carries out by adding or removing accounts.
     pub memberships: Option<Vec<Membership>>,
+    /// The decisions that it carries out by changing the context.
+    pub rights: Vec<DatedRight>,
 }
 
 /// The changes as types of the MLS library.
@@ -146,7 +148,7 @@ impl Room {
             adds,
             removes: removes.into_iter().map(LeafNodeIndex::new).collect(),
             context: contents.context.as_ref().map(config::extensions).transpose()?,
-            departures: departures(words, contents.memberships.clone())?,
+            departures: departures(words, contents.memberships.clone(), contents.rights.clone())?,
             renew: contents.renew,
         })
     }

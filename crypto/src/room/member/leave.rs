@@ -1,7 +1,7 @@
 //! Leaving a room, and removing accounts that leave.
 
 use posthouse_spec::cbor::{Cbor as _, List};
-use posthouse_spec::room::{CommitData, LeaveClaim, Membership};
+use posthouse_spec::room::{CommitData, DatedRight, LeaveClaim, Membership};
 use posthouse_spec::{Domain, Signed};
 
 use super::room::Room;
@@ -45,14 +45,18 @@ impl Room {
     }
 }
 
-/// Returns the authenticated data for a commit with these leave claims and memberships.
+/// Returns the authenticated data for a commit with these leave claims and decisions.
 pub(super) fn departures(
     claims: Vec<Signed<LeaveClaim>>,
     memberships: Option<Vec<Membership>>,
+    rights: Vec<DatedRight>,
 ) -> Result<Vec<u8>, RoomError> {
-    if claims.is_empty() && memberships.is_none() {
+    if claims.is_empty() && memberships.is_none() && rights.is_empty() {
         return Ok(Vec::new());
     }
     let memberships = memberships.map(List::new).transpose().map_err(RoomError::Departures)?;
-    Ok(CommitData { claims: List::new(claims).map_err(RoomError::Departures)?, memberships }.to_cbor())
+    let rights =
+        (!rights.is_empty()).then(|| List::new(rights)).transpose().map_err(RoomError::Departures)?;
+    Ok(CommitData { claims: List::new(claims).map_err(RoomError::Departures)?, memberships, rights }
+        .to_cbor())
 }

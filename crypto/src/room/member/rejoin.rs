@@ -94,6 +94,7 @@ impl Room {
             context: None,
             foreign: false,
             memberships: None,
+            rights: Vec::new(),
         })
     }
 }

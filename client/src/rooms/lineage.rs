@@ -1,19 +1,16 @@
-//! Repeats the user's changes of roles, bans and rules that the founder of a successor did not know.
+//! What a device knows about how the rooms of a group continue each other.
 
-use posthouse_spec::cbor::List;
-use posthouse_spec::content::Unread;
-use posthouse_spec::room::RoomContext;
+use posthouse_spec::room::Role;
 use posthouse_spec::{AccountId, Epoch, RoomId};
 
 use super::client_tx::ClientTx;
-use super::owners;
-use super::succession_rules::{self, GroupState};
+use super::succession_rules::GroupState;
 use crate::error::{ClientError, VaultError};
-use crate::model::right::Right;
 use crate::model::room_change::ChangeState;
 use crate::model::room_summary::RoomState;
 use crate::vault::db::sql::SqliteConnection;
 use crate::vault::rooms::room::RoomRow;
+use crate::vault::rooms::successors::Succession;
 use crate::vault::rooms::{changes, contexts, members, roster_checks, successors};
 
 /// Returns the roles, rules and members of a group, also those who are awaited.
@@ -49,16 +46,21 @@ pub(super) fn is_founder(
     Ok(tx.vault.room(&room.room)?.0.members().first().is_some_and(|first| first.member.account == *account))
 }
 
-/// Returns the founder's statement of how much of the previous room a successor contains.
-pub(super) async fn basis(tx: &mut ClientTx<'_>, room: &RoomRow) -> Result<Unread, ClientError> {
-    let db = tx.vault.db()?;
-    let Some(succession) = successors::find(db, &room.room).await? else { return Ok(Unread::default()) };
-    // Members who have the same lost commits share more with this device than the relay does.
-    let commits = match roster_checks::find_suspect(db, &succession.previous).await? {
-        Some(_) => List::new(roster_checks::commits(db, &succession.previous).await?).ok(),
-        None => None,
-    };
-    Ok(Unread { based_on: succession.based_on, commits, ..Unread::default() })
+/// Returns the record of a group's current room, if this account has founded it, and has invited nobody yet. A user can move a group
+/// before the device has read its mailbox.
+pub(super) async fn founding(
+    tx: &mut ClientTx<'_>,
+    room: &RoomRow,
+) -> Result<Option<Succession>, ClientError> {
+    let (db, current, own) = (tx.vault.db()?, &room.current, tx.owner.account.id());
+    let is_own = |next: &Succession| next.founder == own && (next.is_acting || next.role == Role::Owner);
+    let Some(succession) = successors::find(db, current).await?.filter(is_own) else { return Ok(None) };
+    let is_alone = members::list(db, current).await?.len() <= 1
+        && changes::of_room(db, current)
+            .await?
+            .iter()
+            .all(|row| !row.carried || row.state == ChangeState::Waiting);
+    Ok(is_alone.then_some(succession))
 }
 
 /// Returns the first epoch of a room whose commit `current` lacks: that at which the room was continued, or 0 if the room has lost.
@@ -85,52 +87,4 @@ pub(super) async fn missed_epochs(
         missed.extend(missed_since(db, &room, &to.room).await?.map(|since| (room, since)));
     }
     Ok(missed)
-}
-
-/// Returns the context of a room in an epoch, or else the oldest one that this device has.
-pub(super) async fn base(
-    db: &mut SqliteConnection,
-    room: &RoomId,
-    epoch: Epoch,
-) -> Result<Option<RoomContext>, VaultError> {
-    let Some(context) = contexts::nearest(db, room, epoch).await? else { return Ok(None) };
-    owners::as_decided(db, room, context).await.map(Some)
-}
-
-/// Repeats the user's changes of former rooms, each from an epoch on, if they are still in force in the room `from`.
-pub(super) async fn repeat(
-    tx: &mut ClientTx<'_>,
-    rooms: &[(RoomId, Epoch)],
-    from: &RoomRow,
-    to: &RoomRow,
-) -> Result<(), ClientError> {
-    let (Some(before), Some(now)) =
-        (group_state(tx, from).await?, contexts::newest(tx.vault.db()?, &to.room).await?)
-    else {
-        return Ok(());
-    };
-    let mut bases = Vec::new();
-    for (room, since) in rooms {
-        bases.extend(base(tx.vault.db()?, room, *since).await?);
-        for row in changes::done_since(tx.vault.db()?, room, *since).await? {
-            match succession_rules::repetition(&row.change, row.account.as_ref(), &bases, &before, &now) {
-                Some(change) => changes::repeat(tx.vault.db()?, row.id, &change, &to.room).await?,
-                None => changes::remove(tx.vault.db()?, row.id).await?,
-            }
-            tx.work = true;
-        }
-    }
-    Ok(())
-}
-
-/// Finishes the open repetitions that another device's commit has just made. They would otherwise undo a later change.
-pub(super) async fn settle(tx: &mut ClientTx<'_>, room: &RoomRow, set: &[Right]) -> Result<(), ClientError> {
-    let db = tx.vault.db()?;
-    for row in changes::open_repetitions(db, &room.room).await? {
-        if Right::of(&row.change, row.account).iter().all(|right| set.contains(right)) {
-            changes::set_state(db, row.id, ChangeState::Done, None).await?;
-            changes::set_epoch(db, row.id, Epoch(room.epoch.0.saturating_sub(1))).await?;
-        }
-    }
-    Ok(())
 }

@@ -1,0 +1,128 @@
+//! Newcomers whom both sides of a partition add. They were never in the room from which both sides descend.
+
+use posthouse_client::{Conversation, OldDevices};
+use posthouse_spec::RoomId;
+
+use crate::bed::{World, story};
+
+/// Cuts the owner Olga and the admin Adam off from each other, and lets some of them move the group.
+async fn split(world: &mut World, movers: &str) -> RoomId {
+    world.add_people("olga@a adam@b finn@c").await;
+    let group = world.group("olga", "adam").await;
+    world.change("olga", &group, "admin", "adam").await;
+    world.cut("a", "b");
+    for name in movers.split(' ') {
+        world.move_group(name, &group).await;
+    }
+    world.wait(5).await;
+    group
+}
+
+async fn add_finn(world: &World, by: &str, group: &RoomId) {
+    world.change(by, group, "add", "finn").await;
+    world.wait(5).await;
+    world.say(by, &Conversation::Room(*group), &format!("welcome from {by}")).await;
+}
+
+async fn has_one_chat(world: &World, name: &str, group: &RoomId) {
+    world.until(format_args!("{name} has one chat"), async || world[name].only_group().await.is_some()).await;
+    let chat = Conversation::Room(world[name].id_of(group).await);
+    for text in ["welcome from olga", "welcome from adam"] {
+        world.gets(name, &chat, text).await;
+    }
+    let names = format!("olga adam {name}");
+    world.all_see(&names, group, "olga:owner adam:admin finn:member").await;
+    world.all_hear_each_other(&names, group).await;
+}
+
+async fn join_both(world: &World, adders: [&str; 2], group: &RoomId) {
+    for name in adders {
+        add_finn(world, name, group).await;
+        world.accept_all("finn").await;
+        world.wait(15).await;
+    }
+    assert_eq!(world["finn"].only_group().await, None);
+}
+
+async fn a_newcomer_is_added_twice(world: &mut World, movers: &str, adders: [&str; 2]) {
+    let group = split(world, movers).await;
+    join_both(world, adders, &group).await;
+    world.restore_links();
+    has_one_chat(world, "finn", &group).await;
+    world.move_group("olga", &group).await;
+    world.wait(60).await;
+    has_one_chat(world, "finn", &group).await;
+}
+
+#[test]
+fn a_newcomer_to_a_losing_successor_and_then_to_the_winner_has_one_chat() {
+    story(async |world| a_newcomer_is_added_twice(world, "olga adam", ["adam", "olga"]).await);
+}
+
+#[test]
+fn a_newcomer_to_a_winning_successor_and_then_to_the_loser_has_one_chat() {
+    story(async |world| a_newcomer_is_added_twice(world, "olga adam", ["olga", "adam"]).await);
+}
+
+#[test]
+fn a_newcomer_to_a_successor_and_then_to_the_former_room_has_one_chat() {
+    story(async |world| a_newcomer_is_added_twice(world, "adam", ["adam", "olga"]).await);
+}
+
+#[test]
+fn a_newcomer_who_accepts_the_invitation_to_the_loser_after_the_partition_has_one_chat() {
+    story(async |world| {
+        let group = split(world, "olga adam").await;
+        add_finn(world, "olga", &group).await;
+        world.joins("finn", &group).await;
+        add_finn(world, "adam", &group).await;
+        world.restore_links();
+        world.wait(300).await;
+        world.accept_all("finn").await;
+        world.wait(60).await;
+        has_one_chat(world, "finn", &group).await;
+    });
+}
+
+#[test]
+fn all_devices_of_a_newcomer_have_one_chat() {
+    story(async |world| {
+        let group = split(world, "olga adam").await;
+        world.recover("phone", "finn", OldDevices::Keep).await;
+        join_both(world, ["olga", "adam"], &group).await;
+        world.offline("phone").await;
+        world.restore_links();
+        has_one_chat(world, "finn", &group).await;
+        world.online("phone").await;
+        has_one_chat(world, "phone", &group).await;
+        world.recover("tablet", "finn", OldDevices::Keep).await;
+        has_one_chat(world, "tablet", &group).await;
+    });
+}
+
+#[test]
+fn the_merged_chat_has_the_reactions_and_drafts_of_both_and_open_lists_are_told() {
+    story(async |world| {
+        let group = split(world, "olga adam").await;
+        join_both(world, ["olga", "adam"], &group).await;
+        let (finn, texts) = (&world["finn"], ["welcome from olga", "welcome from adam"]);
+        for room in finn.client.rooms().await.expect("the rooms") {
+            let chat = Conversation::Room(room.room);
+            for text in texts {
+                if let Some(message) = finn.find(&chat, text).await {
+                    finn.client.react(message.local, "👍").await.expect("he is a member");
+                    finn.client.set_draft(&chat, text).await.expect("the chat");
+                }
+            }
+        }
+        let mut changes = finn.client.chat_changes().await.expect("the vault works");
+        world.restore_links();
+        world.wait(300).await;
+        let chat = Conversation::Room(finn.only_group().await.expect("one chat"));
+        assert_eq!(finn.client.draft(&chat).await.expect("the chat"), Some(texts.join("\n")));
+        for text in texts {
+            assert_eq!(finn.find(&chat, text).await.expect("the message").reactions.len(), 1, "{text}");
+        }
+        assert!(changes.next().await.expect("the vault works").erased.contains(&chat));
+    });
+}
