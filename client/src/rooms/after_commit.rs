@@ -3,11 +3,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use posthouse_crypto::room::member::Room;
 use posthouse_spec::cbor::List;
 use posthouse_spec::policy::Member;
 use posthouse_spec::policy::{Change, Committer};
-use posthouse_spec::room::{MembershipState, Role, RoomContext, RoomKind};
+use posthouse_spec::room::{MembershipState, Role, RoomKind};
 use posthouse_spec::slot::SlotKind;
 use posthouse_spec::{AccountId, ChainSeq, DeviceId, Domain, RoomId};
 
@@ -15,6 +14,7 @@ use super::client_tx::ClientTx;
 use super::devices::Urgency;
 use super::membership::commits::Commit;
 use super::owners;
+use super::snapshot::{RoomSnapshot, room_news};
 use super::{
     bans, closed, device_checks, devices, facts, leaf_renewal, leaving, lost_messages, membership, profile,
     readmission, rights, roles, room_events, slots, team_rule,
@@ -31,8 +31,8 @@ use crate::vault::people::{contacts, profiles, requests, wanted_chains};
 use crate::vault::rooms::members::MemberRow;
 use crate::vault::rooms::room::RoomRow;
 use crate::vault::rooms::{
-    awaited_members, changes, contexts, foreign_devices, key_package_claims, leaf_renewals, members,
-    memberships, movers, room,
+    awaited_members, changes, contexts, decided_rights, foreign_devices, key_package_claims, leaf_renewals,
+    members, memberships, movers, room,
 };
 
 /// First delay after a commit that lost to another one, milliseconds. It doubles with each loss.
@@ -42,38 +42,6 @@ const MAX_DOUBLINGS: u64 = 5;
 /// Number of consecutive losses after which the hub gives this device the next turn, so that it
 /// must not wait.
 const LOSSES_BEFORE_PRIORITY: u64 = 3;
-
-/// Members and context of a room at one epoch, to be compared with those after a commit.
-#[derive(Clone)]
-pub(crate) struct RoomSnapshot {
-    context: RoomContext,
-    accounts: BTreeSet<AccountId>,
-    /// Whether an own commit was waiting for its decision.
-    pub(crate) had_own: bool,
-}
-
-impl RoomSnapshot {
-    /// Returns the current state of the room.
-    pub(crate) fn of(state: &Room, had_own: bool) -> Self {
-        let accounts = state.members().iter().map(|leaf| leaf.member.account).collect();
-        Self { context: state.context().clone(), accounts, had_own }
-    }
-
-    /// Returns the last state that this device saw before it could no longer follow the room.
-    pub(crate) async fn remembered(tx: &mut ClientTx<'_>, room: &RoomRow) -> Result<Self, ClientError> {
-        let context = contexts::at(tx.vault.db()?, &room.room, room.epoch).await?;
-        let (state, _) = tx.vault.room(&room.room)?;
-        let now = Self::of(state, false);
-        let known = members::list(tx.vault.db()?, &room.room).await?;
-        // No members are stored for rooms that were joined by an early version. Then no change can
-        // be found.
-        let accounts = match known.is_empty() {
-            true => now.accounts,
-            false => known.into_iter().map(|member| member.row.account).collect(),
-        };
-        Ok(Self { context: context.unwrap_or(now.context), accounts, had_own: false })
-    }
-}
 
 /// Stores the members and the context of a room, and requests unknown or outdated account chains.
 pub(crate) async fn record(tx: &mut ClientTx<'_>, room: &RoomId) -> Result<(), ClientError> {
@@ -139,6 +107,10 @@ pub(crate) async fn handle(
     let mut known = before.clone();
     let awaited = awaited_members::all(tx.vault.db()?, &room.chat).await?;
     known.accounts.extend(awaited.into_iter().filter(|account| after.accounts.contains(account)));
+    if before.context.role(&by) > after.context.role(&by) {
+        // Nor is an acting owner who steps down.
+        known.context = owners::as_decided(tx.vault.db()?, &room.room, known.context).await?;
+    }
     let is_forged = is_by_foreign_device(tx, &room.room, change).await?;
     follow_members(tx, room, &before, &after, change, time).await?;
     if !room.is_current() {
@@ -156,8 +128,10 @@ pub(crate) async fn handle(
         room_events::put(tx, &room.room, Some(by), &told, time).await?;
     }
     if matches!(room.kind, RoomKind::Group | RoomKind::Announcement) {
-        // Changes that this device missed, or that a foreign device made, are not a member's.
-        let by = Some(by).filter(|_| !is_back && !is_forged);
+        // Changes that this device missed, that a foreign device made, or that are only repeated are not the committer's.
+        let is_repeated = known.accounts == after.accounts
+            && rights::commits::is_for_others(tx, room, &by, (&before.context, &after.context)).await?;
+        let by = Some(by).filter(|_| !is_back && !is_forged && !is_repeated);
         for told in room_news(by, &known, &after, &left(change)) {
             let by = match &told {
                 // A member leaves by their own action. The committer only carries it out.
@@ -217,6 +191,7 @@ async fn follow_members(
     change: &Change,
     time: EventTime,
 ) -> Result<(), ClientError> {
+    membership::commits::admit_earlier_members(tx, room, change).await?;
     let audience = sent_counts::audience(tx.vault.db()?, &room.room).await?;
     let awaited = awaited_members::all(tx.vault.db()?, &room.chat).await?;
     let is_back = |added: &Member| {
@@ -312,8 +287,10 @@ pub(super) async fn report_differences(
     let known = memberships::all(tx.vault.db()?, &to.chat).await?.into_iter().map(|row| row.membership);
     let left =
         known.filter(|known| known.state == MembershipState::Left).map(|known| known.account).collect();
-    for told in room_news(Some(by), &snapshots[0], &snapshots[1], &left).into_iter().filter(is_news) {
-        room_events::put(tx, &to.room, Some(by), &told, EventTime::Decided(None)).await?;
+    // What the founder has missed differs too, although nobody has undone it.
+    let author = decided_rights::missed(tx.vault.db()?, &to.chat).await?.is_empty().then_some(by);
+    for told in room_news(author, &snapshots[0], &snapshots[1], &left).into_iter().filter(is_news) {
+        room_events::put(tx, &to.room, author, &told, EventTime::Decided(None)).await?;
     }
     Ok(())
 }
@@ -392,7 +369,9 @@ async fn finish_own_changes(
         // If the account's new device does not remove a revoked one, an admin does.
         devices::reconcile(tx, &room.room, account, Urgency::Later).await?;
     }
-    if has_carried && room.chat != room.room {
+    let awaits =
+        !change.adds.is_empty() && !awaited_members::all(tx.vault.db()?, &room.chat).await?.is_empty();
+    if awaits || has_carried && room.chat != room.room {
         membership::statements::announce(tx, room).await?;
     }
     let mut banned = after.context.banned.clone().map_or_else(Vec::new, List::into_vec);
@@ -438,53 +417,4 @@ fn committer(change: &Change) -> AccountId {
     match &change.committer {
         Committer::Member(member) | Committer::External(member) => member.account,
     }
-}
-
-/// Returns the system messages for a commit.
-fn room_news(
-    by: Option<AccountId>,
-    before: &RoomSnapshot,
-    after: &RoomSnapshot,
-    left: &BTreeSet<AccountId>,
-) -> Vec<RoomEvent> {
-    let added: Vec<AccountId> = after.accounts.difference(&before.accounts).copied().collect();
-    let (went, removed): (Vec<AccountId>, Vec<AccountId>) =
-        before.accounts.difference(&after.accounts).copied().partition(|account| left.contains(account));
-    let bans = |context: &RoomContext| -> BTreeSet<AccountId> {
-        context.banned.iter().flat_map(|banned| banned.iter().copied()).collect()
-    };
-    let (banned_before, banned_now) = (bans(&before.context), bans(&after.context));
-    let banned: Vec<AccountId> = banned_now.difference(&banned_before).copied().collect();
-    let unbanned: Vec<AccountId> = banned_before.difference(&banned_now).copied().collect();
-    let removed: Vec<AccountId> = removed.into_iter().filter(|gone| !banned.contains(gone)).collect();
-    let mut lines = Vec::new();
-    if !removed.is_empty() {
-        lines.push(RoomEvent::Removed { by, accounts: removed });
-    }
-    if !banned.is_empty() {
-        lines.push(RoomEvent::Banned { by, accounts: banned });
-    }
-    if !unbanned.is_empty() {
-        lines.push(RoomEvent::Unbanned { by, accounts: unbanned });
-    }
-    if !went.is_empty() {
-        lines.push(RoomEvent::Left { accounts: went });
-    }
-    if !added.is_empty() {
-        lines.push(RoomEvent::Added { by, accounts: added });
-    }
-    for account in &after.accounts {
-        let role = after.context.role(account);
-        // An owner's client of an earlier version adds an account with the role that it had.
-        let was = if before.accounts.contains(account) { before.context.role(account) } else { Role::Member };
-        if role != was {
-            lines.push(RoomEvent::Role { by, account: *account, role });
-        }
-    }
-    if before.context.policy != after.context.policy {
-        let policy = &after.context.policy;
-        let (write, add, change) = (policy.write, policy.add, policy.change);
-        lines.push(RoomEvent::Policy { by, write, add, change });
-    }
-    lines
 }

@@ -9,10 +9,10 @@ use posthouse_spec::policy::{Change, PolicyRule};
 use posthouse_spec::room::{Decided, Decision, RelayRef, RoomKind};
 use posthouse_spec::{Domain, Epoch};
 
-use super::after_commit::RoomSnapshot;
 use super::client_tx::{ClientTx, ItemOutcome};
 use super::device_checks::Ownership;
 use super::devices::Urgency;
+use super::snapshot::RoomSnapshot;
 use super::{after_commit, desync, device_checks, devices};
 use crate::error::ClientError;
 use crate::identity::manifest_chain::SignatureCheck;

@@ -69,7 +69,7 @@ pub(super) async fn missed_since(
     room: &RoomId,
     current: &RoomId,
 ) -> Result<Option<Epoch>, VaultError> {
-    let winners = [vec![*current], successors::ancestors(db, current).await?].concat();
+    let winners = [vec![*current], successors::descent(db, current).await?].concat();
     Ok(winners
         .windows(2)
         .find(|step| step[1] == *room)

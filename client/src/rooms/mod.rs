@@ -62,6 +62,7 @@ pub(crate) mod roles;
 pub(crate) mod room_events;
 pub(crate) mod shared_links;
 pub(crate) mod slots;
+pub(crate) mod snapshot;
 pub(crate) mod succession_rules;
 pub(crate) mod successor;
 pub(crate) mod team_changes;

@@ -13,12 +13,16 @@ use crate::model::room_change::{ChangeState, RoomChange, Who};
 use crate::model::room_summary::RoomState;
 use crate::vault::db::sql::SqliteConnection;
 use crate::vault::people::{deleted_accounts, suspensions};
+use crate::vault::rooms::changes::ChangeRow;
 use crate::vault::rooms::room::RoomRow;
 use crate::vault::rooms::successors::Succession;
 use crate::vault::rooms::teams::Tie;
 use crate::vault::rooms::{
     awaited_members, changes, contexts, members, memberships, room, successors, teams,
 };
+
+/// Minimum time between two attempts to step down, milliseconds.
+const RETRY_AFTER_MS: u64 = 5_000;
 
 /// Returns the roles and rules of a room as people have decided them. A founder who only acts as an owner has their former role, so that
 /// the next move does not make them one for good.
@@ -172,7 +176,11 @@ pub(crate) async fn step_down(tx: &mut ClientTx<'_>) -> Result<(), ClientError> 
         let all = changes::of_room(tx.vault.db()?, &id).await?;
         let is_open = |state| matches!(state, ChangeState::Waiting | ChangeState::Deciding);
         let is_inviting = all.iter().any(|row| row.carried && is_open(row.state) && row.due <= tx.now);
-        if !is_inviting && all.iter().all(|row| row.change != change) {
+        // A repeated transfer may have left no other owner in the room for a while.
+        let is_over = |row: &ChangeRow| {
+            row.state == ChangeState::Refused && row.created.after(RETRY_AFTER_MS) <= tx.now
+        };
+        if !is_inviting && all.iter().all(|row| row.change != change || is_over(row)) {
             changes::insert(tx.vault.db()?, &id, &change, Some(&own), tx.now).await?;
             tx.work = true;
         }

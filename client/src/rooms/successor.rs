@@ -195,6 +195,7 @@ async fn switch(tx: &mut ClientTx<'_>, from: &RoomRow, to: &RoomRow) -> Result<(
     applicants::move_all(tx.vault.db()?, &from.room, &to.room).await?;
     invite_links::list_again(tx.vault.db()?, Some(&to.chat)).await?;
     end_reentries(tx, from, to).await?;
+    let is_merged = succession.as_ref().is_some_and(|succession| succession.keeps_chat);
     let by = succession.filter(|_| !is_withdrawn).map_or(own, |succession| succession.founder);
     if is_inherited {
         room_events::put_notice(tx, &to.room, ChatNotice::Inherited { account: by }).await?;
@@ -203,8 +204,8 @@ async fn switch(tx: &mut ClientTx<'_>, from: &RoomRow, to: &RoomRow) -> Result<(
         room_events::put_notice(tx, &to.room, ChatNotice::GroupMoved { account: by, hub: to.hub.clone() })
             .await?;
     }
-    // The founder has not made the changes since the backup.
-    if !is_outdated {
+    // The founder has not made the changes since the backup, and a merged chat has the lines of both rooms.
+    if !is_outdated && !is_merged {
         after_commit::report_differences(tx, from, to, by, &awaited).await?;
     }
     membership::apply::enforce(tx, to).await?;

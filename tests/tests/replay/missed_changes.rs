@@ -190,7 +190,7 @@ fn a_waiting_repetition_yields_to_a_change_that_has_expired_unread() {
 }
 
 #[test]
-fn a_newcomer_comes_along_although_nobody_can_repeat_the_role_of_their_inviter() {
+fn a_newcomer_comes_along_although_the_move_has_missed_the_role_of_their_inviter() {
     story(async |world| {
         let group = group(world).await;
         world.add_people("finn@a").await;
@@ -335,6 +335,8 @@ fn a_rule_comes_again_that_an_owner_has_lost_by_following_a_weaker_successor() {
         world.cut("a", "b");
         set_rules(world, "fred", &group, None, Some(Role::Member)).await;
         world.offline("fred").await;
+        // The commit expires on its way, because Bob would otherwise repeat it.
+        world.pass_days(32).await;
         for other in ["a", "b", "d"] {
             world.cut("c", other);
         }
@@ -586,5 +588,76 @@ fn a_later_decision_counts_although_it_has_changed_nothing_on_its_side() {
         world.restore_links();
         world.wait(300).await;
         world.all_see("olga adam", &group, "olga:owner adam:owner bob:member cara:member eve:member").await;
+    });
+}
+
+#[test]
+fn a_plain_founder_hands_the_group_to_the_owner_of_whom_they_learn_late() {
+    story(async |world| {
+        let group = group(world).await;
+        world.cut("a", "b");
+        world.change("olga", &group, "transfer", "cara").await;
+        world["olga"].client.leave(&group).await.expect("she is a member");
+        world.move_group("bob", &group).await;
+        world.wait(60).await;
+        world["adam"].client.follow_room(&group, None).await.expect("he is asked");
+        world.wait(60).await;
+        world.restore_links();
+        world.all_see("adam bob cara eve", &group, "cara:owner adam:admin bob:member eve:member").await;
+        world.all_hear_each_other("adam bob cara eve", &group).await;
+    });
+}
+
+#[test]
+fn a_later_removal_ends_a_missed_promotion_although_the_member_is_back() {
+    story(async |world| {
+        let group = group(world).await;
+        world.change("olga", &group, "owner", "adam").await;
+        split(world, &group).await;
+        world.change("olga", &group, "owner", "bob").await;
+        for what in ["remove", "add"] {
+            world.change("adam", &group, what, "bob").await;
+        }
+        world.joins("bob", &group).await;
+        world.restore_links();
+        world.wait(300).await;
+        world.all_see("olga adam", &group, "olga:owner adam:owner bob:member cara:member eve:member").await;
+    });
+}
+
+#[test]
+fn the_chat_ascribes_no_decision_to_a_founder_who_has_only_missed_and_repeated_it() {
+    story(async |world| {
+        let group = group(world).await;
+        split(world, &group).await;
+        world.change("olga", &group, "admin", "cara").await;
+        set_rules(world, "olga", &group, None, Some(Role::Member)).await;
+        reunite_without(world, "olga").await;
+        assert_eq!(rules(world, &group).await, [Role::Member; 2]);
+        for name in ["bob", "eve"] {
+            for line in world[name].history(&Conversation::Room(group)).await {
+                if let Some(RoomEvent::Role { by, .. } | RoomEvent::Policy { by, .. }) = line.news {
+                    assert_ne!(by, Some(world["adam"].account), "{name} reads {:?}", line.text);
+                }
+            }
+        }
+    });
+}
+
+#[test]
+fn a_founder_who_was_made_an_owner_unawares_stays_one_in_the_next_move() {
+    story(async |world| {
+        let group = group(world).await;
+        world.change("olga", &group, "admin", "bob").await;
+        split(world, &group).await;
+        world.change("olga", &group, "owner", "adam").await;
+        world.offline("adam").await;
+        reunite_without(world, "olga").await;
+        world.online("adam").await;
+        world.wait(120).await;
+        world.offline("adam").await;
+        world.move_group("bob", &group).await;
+        world.wait(120).await;
+        world.all_see("bob eve", &group, "olga:owner adam:owner bob:admin cara:member eve:member").await;
     });
 }

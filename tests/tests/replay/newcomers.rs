@@ -30,6 +30,7 @@ async fn has_one_chat(world: &World, name: &str, group: &RoomId) {
     for text in ["welcome from olga", "welcome from adam"] {
         world.gets(name, &chat, text).await;
     }
+    assert_eq!(world[name].count_lines(&chat, "olga@a.localhost added olga").await, 0);
     let names = format!("olga adam {name}");
     world.all_see(&names, group, "olga:owner adam:admin finn:member").await;
     world.all_hear_each_other(&names, group).await;
@@ -124,5 +125,20 @@ fn the_merged_chat_has_the_reactions_and_drafts_of_both_and_open_lists_are_told(
             assert_eq!(finn.find(&chat, text).await.expect("the message").reactions.len(), 1, "{text}");
         }
         assert!(changes.next().await.expect("the vault works").erased.contains(&chat));
+    });
+}
+
+#[test]
+fn a_member_who_arrives_late_gets_what_a_newcomer_has_written_and_a_later_newcomer_does_not() {
+    story(async |world| {
+        let group = split(world, "olga").await;
+        world.add_people("gina@a").await;
+        add_finn(world, "olga", &group).await;
+        world.joins("finn", &group).await;
+        world.say("finn", &Conversation::Room(world["finn"].id_of(&group).await), "hello").await;
+        world.change("olga", &group, "add", "gina").await;
+        world.restore_links();
+        world.gets("adam", &Conversation::Room(group), "hello").await;
+        world.never_gets("gina", "hello").await;
     });
 }

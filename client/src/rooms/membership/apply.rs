@@ -69,7 +69,7 @@ pub(super) async fn end_rights(
     membership: &Membership,
 ) -> Result<(), ClientError> {
     let account = &membership.account;
-    rights::repeat::end_role(tx, &room.chat, account).await?;
+    rights::repeat::end_role(tx, &room.chat, membership).await?;
     team_rule::went(tx, room, account, membership.state).await?;
     if let Some(chain) = tx.account_of(account).await? {
         sent_counts::remove_audience(tx.vault.db()?, Some(&room.room), &chain).await?;

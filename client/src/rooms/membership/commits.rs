@@ -12,7 +12,7 @@ use crate::rooms::{lineage, owners, rights, team_rule};
 use crate::vault::delivery::sent_counts;
 use crate::vault::rooms::changes::Automatic;
 use crate::vault::rooms::room::RoomRow;
-use crate::vault::rooms::{awaited_members, changes, members, memberships};
+use crate::vault::rooms::{awaited_members, changes, claimed_ancestors, members, memberships, room};
 
 /// A member's commit in a room of a group.
 pub(crate) struct Commit<'a> {
@@ -79,6 +79,33 @@ pub(crate) async fn take(
     }
     team_rule::came(tx, room, &new).await?;
     apply::enforce(tx, room).await
+}
+
+/// Lets members who arrive late in a successor ask for the messages of a newcomer, who knows them only from a statement.
+pub(crate) async fn admit_earlier_members(
+    tx: &mut ClientTx<'_>,
+    room: &RoomRow,
+    change: &Change,
+) -> Result<(), ClientError> {
+    let db = tx.vault.db()?;
+    if change.adds.is_empty() || !room.is_current() || claimed_ancestors::of(db, &room.chat).await?.is_empty()
+    {
+        return Ok(());
+    }
+    let joined = room::created(db, &room.chat).await?;
+    let joined = tx.relay_time(joined);
+    for leaf in &change.adds {
+        let known = memberships::of(tx.vault.db()?, &room.chat, &leaf.account).await?;
+        // The date in the commit is no evidence, because a first addition may have waited for a relay.
+        if known.source.is_some()
+            && !known.is_out()
+            && known.membership.time < joined
+            && !memberships::belongs(tx.vault.db()?, room, &leaf.account).await?
+        {
+            sent_counts::add_from_start(tx.vault.db()?, &room.room, &leaf.device).await?;
+        }
+    }
+    Ok(())
 }
 
 fn leaf_of<'a>(leaves: &'a [Member], account: &AccountId) -> Option<&'a Member> {

@@ -130,6 +130,15 @@ pub(crate) async fn take(
             let has_line =
                 if is_present { room.is_current() } else { memberships::belongs(db, room, account).await? };
             let membership = rules::believed(stated, &known.membership, time);
+            if !is_present
+                && !has_line
+                && known.source.is_none()
+                && !known.is_out()
+                && membership == known.membership
+            {
+                // An undated membership replaces nothing, but a newcomer has not known of this member.
+                memberships::put(tx.vault.db()?, &room.chat, &membership, Some(&by)).await?;
+            }
             if apply::learn(tx, room, &membership, Some(&by)).await? && differs && has_line {
                 let is_author = said.memberships.is_none() || said.removed == Some(*account);
                 apply::show(tx, room, &membership, is_author.then_some(by)).await?;

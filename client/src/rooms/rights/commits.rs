@@ -1,8 +1,8 @@
 //! The decisions in commits. A commit that changes the context names the time of each decision, which may be an old one.
 
-use posthouse_spec::Millis;
 use posthouse_spec::policy::Member;
 use posthouse_spec::room::{DatedRight, Role, RoomContext};
+use posthouse_spec::{AccountId, Millis};
 
 use super::{repeat, rules};
 use crate::error::ClientError;
@@ -96,6 +96,9 @@ pub(crate) async fn take(
         let decided = DecidedRight { right, time, commit: Some(commit), author, is_missed };
         if room.is_current() {
             decided_rights::put(db, &room.chat, &rules::merged(known, decided, old)).await?;
+        } else if let Some(known) = known.filter(|known| known.right == right && known.commit.is_none()) {
+            decided_rights::put(db, &room.chat, &DecidedRight { time: time.max(known.time), ..decided })
+                .await?;
         } else if known.is_none_or(|known| rules::replaces(&decided, &known)) {
             decided_rights::put(db, &room.chat, &decided).await?;
         }
@@ -129,4 +132,22 @@ pub(crate) async fn finish_without(tx: &mut ClientTx<'_>, change: &ChangeRow) ->
         }
     }
     Ok(())
+}
+
+/// Checks whether a commit that this device has just taken has only repeated other people's decisions.
+pub(crate) async fn is_for_others(
+    tx: &mut ClientTx<'_>,
+    room: &RoomRow,
+    by: &AccountId,
+    (old, new): (&RoomContext, &RoomContext),
+) -> Result<bool, ClientError> {
+    let (own, rights) = (tx.owner.account.id(), Right::between(old, new));
+    let mut is_for_others = !rights.is_empty();
+    for right in rights {
+        let known = decided_rights::find(tx.vault.db()?, &room.chat, right).await?;
+        is_for_others &= known.is_some_and(|known| {
+            known.right == right && known.author.map_or(own, |(author, _)| author) != *by
+        });
+    }
+    Ok(is_for_others)
 }

@@ -1,7 +1,7 @@
 //! Repeats the decisions that the current room of a group lacks. Their author may never be back to do it.
 
-use posthouse_spec::room::{MembershipState, Role, RoomContext};
-use posthouse_spec::{AccountId, Epoch, Millis, RoomId};
+use posthouse_spec::room::{Membership, MembershipState, Role, RoomContext};
+use posthouse_spec::{Epoch, Millis, RoomId};
 
 use super::rules;
 use crate::error::ClientError;
@@ -66,13 +66,15 @@ pub(crate) async fn enforce(tx: &mut ClientTx<'_>, room: &RoomRow) -> Result<Vec
         return Ok(wanted);
     }
     let founding = lineage::founding(tx, room).await?;
-    let (db, current) = (tx.vault.db()?, &room.current);
+    let (db, current, is_alone) = (tx.vault.db()?, &room.current, founding.is_some());
+    let acting = successors::find(db, current).await?.filter(|next| next.is_acting);
+    let founding = founding.or(acting.clone().filter(|next| next.founder == own));
     let Some(actual) = contexts::newest(db, current).await? else { return Ok(wanted) };
     let context = owners::as_decided(db, current, actual.clone()).await?;
     // This account needs its role for the other changes.
     pending.sort_by_key(|decided| decided.right.account() == Some(own));
     for DecidedRight { right, commit, .. } in pending {
-        // A founder catches up with the previous room whatever their role is, so that the members find what they know.
+        // An acting owner catches up with the previous room, so that the members find what they know, and the right owner takes over.
         let founding =
             founding.as_ref().filter(|next| commit.is_some_and(|commit| commit.room == next.previous));
         let is_wanted = match (founding, right) {
@@ -83,6 +85,16 @@ pub(crate) async fn enforce(tx: &mut ClientTx<'_>, room: &RoomRow) -> Result<Vec
                 }
                 false
             }
+            (_, Right::Role(account, Role::Owner))
+                if account != own && actual.role(&account) == Role::Owner =>
+            {
+                // No commit can show that the acting owner has become a real one.
+                if let Some(acting) = acting.clone().filter(|next| next.founder == account) {
+                    successors::put(db, current, &Succession { is_acting: false, ..acting }, Some(now))
+                        .await?;
+                }
+                false
+            }
             (_, Right::Banned(account, _)) if account == own => false,
             (_, Right::Role(account, _)) if !memberships::belongs(db, room, &account).await? => false,
             _ => !right.holds_in(&actual) && (founding.is_some() || right.may_be_set(&context, &own)),
@@ -90,7 +102,7 @@ pub(crate) async fn enforce(tx: &mut ClientTx<'_>, room: &RoomRow) -> Result<Vec
         if is_wanted && !changes::is_open(db, current, &right.into()).await? {
             let id =
                 changes::insert_automatic(db, current, &right.into(), right.account().as_ref(), now).await?;
-            if founding.is_none() {
+            if !is_alone {
                 changes::set_due(db, id, now.after(REPEAT_AFTER_MS)).await?;
             }
             tx.work = true;
@@ -123,17 +135,18 @@ pub(crate) async fn plannable(tx: &mut ClientTx<'_>, room: &RoomRow) -> Result<V
     })
 }
 
-/// Forgets the promotion of an account whose membership has ended.
+/// Notes that an account's role has ended with its membership. That also outweighs an earlier promotion which this device has not seen.
 pub(crate) async fn end_role(
     tx: &mut ClientTx<'_>,
     chat: &RoomId,
-    account: &AccountId,
+    ended: &Membership,
 ) -> Result<(), ClientError> {
-    let (db, plain) = (tx.vault.db()?, Right::Role(*account, Role::Member));
-    if decided_rights::find(db, chat, plain).await?.is_some_and(|known| known.right != plain) {
-        decided_rights::forget(db, chat, Some(plain)).await?;
-    }
-    Ok(())
+    let (db, right, time) = (tx.vault.db()?, Right::Role(ended.account, Role::Member), ended.time);
+    let decided = match decided_rights::find(db, chat, right).await? {
+        Some(known) if known.right == right => DecidedRight { time: time.max(known.time), ..known },
+        _ => DecidedRight { right, time, commit: None, author: None, is_missed: false },
+    };
+    Ok(decided_rights::put(db, chat, &decided).await?)
 }
 
 /// Returns the decisions that the current room still lacks, in their order. Those that no longer count are forgotten.

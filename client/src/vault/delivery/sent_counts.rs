@@ -217,14 +217,20 @@ pub(crate) async fn add_account(
     account: &Account,
 ) -> Result<(), VaultError> {
     for keys in account.devices() {
-        let query =
-            sql::query("INSERT OR IGNORE INTO audience SELECT conversation, ?, 0 FROM rooms WHERE room = ?");
-        query
-            .bind(keys.device.as_bytes().as_slice())
-            .bind(room.as_bytes().as_slice())
-            .execute(&mut *db)
-            .await?;
+        add_from_start(db, room, &keys.device).await?;
     }
+    Ok(())
+}
+
+/// Does the same for one device.
+pub(crate) async fn add_from_start(
+    db: &mut SqliteConnection,
+    room: &RoomId,
+    device: &DeviceId,
+) -> Result<(), VaultError> {
+    let query =
+        sql::query("INSERT OR IGNORE INTO audience SELECT conversation, ?, 0 FROM rooms WHERE room = ?");
+    query.bind(device.as_bytes().as_slice()).bind(room.as_bytes().as_slice()).execute(db).await?;
     Ok(())
 }
 

@@ -11,7 +11,7 @@ use crate::vault::db::sql::{self, SqliteConnection, SqliteRow};
 pub(crate) struct DecidedRight {
     pub(crate) right: Right,
     pub(crate) time: Millis,
-    /// `None` if a member has only stated the decision. Such a decision is never repeated.
+    /// `None` if no commit has shown the decision. Such a decision is never repeated.
     pub(crate) commit: Option<SeenCommit>,
     /// `None` if this device has made the decision.
     pub(crate) author: Option<(AccountId, DeviceId)>,
