@@ -112,7 +112,7 @@ pub(crate) async fn handle(
         known.context = owners::as_decided(tx.vault.db()?, &room.room, known.context).await?;
     }
     let is_forged = is_by_foreign_device(tx, &room.room, change).await?;
-    follow_members(tx, room, &before, &after, change, time).await?;
+    Box::pin(follow_members(tx, room, &before, &after, change, time)).await?;
     if !room.is_current() {
         return Ok(());
     }

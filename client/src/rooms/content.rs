@@ -231,7 +231,7 @@ async fn take_statements(
     membership::statements::take(tx, room, (by, time), said).await?;
     rights::statements::take(tx, room, (by, message.device, time), said).await?;
     if let Some(former) = &said.former {
-        twin_chats::merge(tx, room, (by, time), former).await?;
+        Box::pin(twin_chats::merge(tx, room, (by, time), former)).await?;
     }
     if let Some(homes) = &said.banned {
         bans::take_homes(tx, room, &by, homes).await?;

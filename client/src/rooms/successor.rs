@@ -145,7 +145,7 @@ pub(crate) async fn relink(tx: &mut ClientTx<'_>, room: &RoomId) -> Result<(), C
             sent_counts::add_audience(tx.vault.db()?, &now.room).await?;
             decisions::emit_room_changed(tx, &now).await
         }
-        (Some(before), Some(now)) if before.room != now.room => switch(tx, &before, &now).await,
+        (Some(before), Some(now)) if before.room != now.room => Box::pin(switch(tx, &before, &now)).await,
         _ => Ok(()),
     }
 }
