@@ -17,7 +17,7 @@ use crate::vault::rooms::{contexts, members};
 pub(crate) struct RoomSnapshot {
     pub(super) context: RoomContext,
     pub(super) accounts: BTreeSet<AccountId>,
-    /// Whether an own commit was waiting for its decision.
+    /// Whether this device had a pending commit.
     pub(crate) had_own: bool,
 }
 
