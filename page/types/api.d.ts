@@ -3237,6 +3237,12 @@ export type ChatNotice =
       /** The names of the teams. */
       teams: string[];
     }
+  /** A member has declined or disputes a move of the group, and gets no new messages until they follow. */
+  | {
+      notice: 'not-followed';
+      /** The member. */
+      account: AccountId;
+    }
   /** A notice of a newer version. */
   | {
       notice: 'unknown';

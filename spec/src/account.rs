@@ -211,12 +211,14 @@ impl Payload for Login {
 record! {
     /// Statement of an inviter that a room is the successor of another one.
     pub struct Continues {
-        /// The room in which the conversation was so far.
+        /// The room in which the conversation was so far, or the successor itself if the inviter has only `hearsay`.
         1 => previous: RoomId,
         /// The successor. The statement is void in a Welcome to any other room.
         2 => room: RoomId,
         /// The rooms from which the successor descends, newest first. The invited device may have missed some.
         -1 => ancestors: Option<List<RoomId, MAX_ANCESTORS>>,
+        /// The ancestors before those, which the inviter knows only from their own invitation. No device follows because of them.
+        -2 => hearsay: Option<List<RoomId, MAX_ANCESTORS>>,
     }
 }
 

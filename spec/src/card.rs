@@ -8,7 +8,7 @@
 use crate::account::Event;
 use crate::cbor::{Cbor, Malformed};
 use crate::content::unpad;
-use crate::ids::{AccountId, DeviceId, Millis, SealKey};
+use crate::ids::{AccountId, DeviceId, Millis, RoomId, SealKey};
 use crate::limits::{CARD_LEN, MAX_EVENT};
 use crate::name::Alias;
 use crate::room::LeaveClaim;
@@ -84,6 +84,27 @@ record! {
     }
 }
 
+record! {
+    /// News of a removal that the room itself cannot bring to the removed account.
+    pub struct Removal {
+        /// The room in which the account has stayed behind.
+        1 => room: RoomId,
+        /// The removed account.
+        2 => account: AccountId,
+        /// A time at which the account was out. A device that has entered the group since ignores the news.
+        3 => time: Millis,
+        /// The member who tells of it. This need not be the member who has decided.
+        4 => sender: AccountId,
+        /// Device of that member. Its key signs the news.
+        5 => device: DeviceId,
+    }
+}
+
+impl Payload for Removal {
+    const LABEL: &'static str = crate::labels::REMOVAL;
+    const LIMIT: usize = MAX_EVENT;
+}
+
 choice! {
     /// Content of a card. It is padded, and then encrypted.
     pub enum Card {
@@ -95,6 +116,8 @@ choice! {
         3 => Moved(Moved),
         /// A member has moved, and asks for the replacement of its leaves. It is encrypted to the key of a device.
         4 => Readmit(Signed<LeaveClaim>),
+        /// The receiver was removed from a group. It is encrypted to the key of a device.
+        5 => Removal(Signed<Removal>),
     }
 }
 

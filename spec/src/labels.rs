@@ -55,6 +55,8 @@ labels! {
     HISTORY_FROM_OLD = "posthouse/history-from-old/1";
     /// An account's request to join a room through an invite link, signed by its device key.
     JOIN_ASK = "posthouse/join-ask/1";
+    /// The news of a removal for the removed account, signed by a device key of an admin.
+    REMOVAL = "posthouse/removal/1";
     /// The hash that binds an invite link to its creator and its room.
     JOIN_LINK = "posthouse/join-link/1";
     /// The teams that a group follows, signed by a device key of its owner.

@@ -6,7 +6,7 @@
 use std::collections::BTreeMap;
 
 use crate::codes;
-use crate::ids::{AccountId, DeviceId};
+use crate::ids::{AccountId, DeviceId, RoomId};
 use crate::name::Domain;
 use crate::room::{DatedRight, Membership, Role, RoomContext, RoomKind, Suite};
 
@@ -59,6 +59,8 @@ pub struct Change {
     pub memberships: Option<Vec<Membership>>,
     /// The same for changes of the context.
     pub rights: Vec<DatedRight>,
+    /// The rooms whose group the committer continues in this one. The policy ignores them.
+    pub former: Vec<RoomId>,
 }
 
 codes! {

@@ -7,8 +7,8 @@ use crate::account::{DeviceProof, Invited};
 use crate::cbor::{List, Octets};
 use crate::ids::{AccountId, Ballot, CommitHash, Epoch, Lineage, ManifestSeq, Millis, PublicKey, RoomId};
 use crate::limits::{
-    MAX_ACCEPTORS, MAX_BANNED, MAX_DEPARTURES, MAX_DEVICES, MAX_EVENT, MAX_HANDSHAKE, MAX_LEAVES,
-    MAX_LEAVES_PQ, MAX_ROLES,
+    MAX_ACCEPTORS, MAX_ANCESTORS, MAX_BANNED, MAX_DEPARTURES, MAX_DEVICES, MAX_EVENT, MAX_HANDSHAKE,
+    MAX_LEAVES, MAX_LEAVES_PQ, MAX_ROLES,
 };
 use crate::name::Domain;
 use crate::sign1::{Payload, Signed};
@@ -344,6 +344,8 @@ record! {
         -1 => memberships: Option<List<Membership, MAX_LEAVES>>,
         /// The decisions that the commit carries out by changing the context.
         -2 => rights: Option<List<DatedRight, MAX_LEAVES>>,
+        /// The other rooms of the group in which the committer has been, newest first.
+        -3 => former: Option<List<RoomId, MAX_ANCESTORS>>,
     }
 }
 

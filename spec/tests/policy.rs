@@ -54,6 +54,7 @@ fn by(member: &Member) -> Change {
         foreign: false,
         memberships: None,
         rights: Vec::new(),
+        former: Vec::new(),
     }
 }
 
@@ -324,6 +325,7 @@ fn any_change() -> impl Strategy<Value = Change> {
             foreign,
             memberships: None,
             rights: Vec::new(),
+            former: Vec::new(),
         },
     )
 }

@@ -157,6 +157,7 @@ impl Client {
         let row = group(tx.vault.db()?, room).await?;
         let offers = requests::offers(tx.vault.db()?, &row.room).await?;
         for (request, _) in &offers {
+            offers::tell_unfollowed(&mut tx, &row, request.room).await?;
             offers::refuse(&mut tx, &request.room).await?;
         }
         if offers.is_empty() {
@@ -171,6 +172,8 @@ impl Client {
             )
             .await?;
             successor::relink(&mut tx, &row.room).await?;
+            let current = group(tx.vault.db()?, room).await?;
+            offers::tell_unfollowed(&mut tx, &current, row.room).await?;
         }
         self.finish(tx).await
     }

@@ -189,6 +189,11 @@ pub enum ChatNotice {
         /// The names of the teams.
         teams: Vec<String>,
     },
+    /// A member has declined or disputes a move of the group, and gets no new messages until they follow.
+    NotFollowed {
+        /// The member.
+        account: AccountId,
+    },
     /// A notice of a newer version.
     #[serde(other)]
     Unknown,
@@ -203,6 +208,7 @@ impl ChatNotice {
             | Self::MoveOffered { account, .. }
             | Self::RemovedIsBack { account }
             | Self::NeedsAdmin { account }
+            | Self::NotFollowed { account }
             | Self::Readmission { account, .. }
             | Self::Missing { account, .. }
             | Self::Unavailable { account, .. }
@@ -233,6 +239,9 @@ impl ChatNotice {
             Self::RemovedIsBack { .. } => format!(
                 "{who} was removed, and came back when the group moved; nothing is sent until an admin removes them, or you agree"
             ),
+            Self::NotFollowed { .. } => {
+                format!("{who} has not followed the move of this group, and does not get its new messages")
+            }
             Self::NeedsAdmin { .. } => {
                 format!("{who} has moved, and waits for an admin to add the new address")
             }

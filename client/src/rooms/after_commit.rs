@@ -334,7 +334,7 @@ async fn close_removed(
         return closed::close(tx, room, RoomState::Left, leaving::LEFT).await;
     }
     closed::close_removed(tx, room, by, time).await?;
-    membership::apply::close_unfollowed(tx, room, by).await
+    membership::left_behind::close_unfollowed(tx, room, by).await
 }
 
 /// Marks the changes of a decided own commit as done.
@@ -370,7 +370,7 @@ async fn finish_own_changes(
         devices::reconcile(tx, &room.room, account, Urgency::Later).await?;
     }
     let awaits =
-        !change.adds.is_empty() && !awaited_members::all(tx.vault.db()?, &room.chat).await?.is_empty();
+        !change.adds.is_empty() && !membership::statements::absent(tx.vault.db()?, room).await?.is_empty();
     if awaits || has_carried && room.chat != room.room {
         membership::statements::announce(tx, room).await?;
     }

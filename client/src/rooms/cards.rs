@@ -1,6 +1,5 @@
-//! Processes received cards: an account has moved or follows an invite link of this account, or a link's creator
-//! answers this account. All other cards are for another device of the account, or invalid, and are
-//! dropped.
+//! Processes received cards: an account has moved or follows an invite link of this account, a link's creator answers this
+//! account, or this account was removed from a group. All other cards are for another device, or invalid, and are dropped.
 
 use posthouse_crypto::{CardError, open_card, verify};
 use posthouse_spec::card::{Card, JoinAsk, JoinOutcome};
@@ -8,7 +7,7 @@ use posthouse_spec::client::delivery::CardDelivery;
 use posthouse_spec::{PublicKey, Signed};
 
 use super::client_tx::ClientTx;
-use super::{leaving, moved_accounts};
+use super::{leaving, membership, moved_accounts};
 use crate::error::ClientError;
 use crate::model::event::Event;
 use crate::model::invite_link::JoinState;
@@ -28,6 +27,9 @@ pub(crate) async fn take(tx: &mut ClientTx<'_>, card: &CardDelivery) -> Result<(
         Ok(Card::Readmit(claim)) => {
             leaving::take_card(tx, &claim).await?;
             return moved_accounts::take_readmit(tx, claim).await;
+        }
+        Ok(Card::Removal(removal)) => {
+            return membership::left_behind::take_card(tx, &removal, card.received).await;
         }
         _ => {}
     }

@@ -23,7 +23,9 @@ use super::plan::{Plan, RoomView};
 use super::prepare_change::PreparedChanges;
 use super::readmission::Replacement;
 use super::team_rule;
-use super::{create, desync, devices, leaf_renewal, membership, own_commit, plan, prepare_change, rights};
+use super::{
+    create, desync, devices, leaf_renewal, lineage, membership, own_commit, plan, prepare_change, rights,
+};
 use crate::clock;
 use crate::context::Context;
 use crate::error::ClientError;
@@ -220,6 +222,9 @@ async fn propose(
         if let Some(new) = &plan.contents.context {
             let is_repetition = wanted.iter().any(rights::repeat::is_repetition);
             plan.contents.rights = rights::commits::date(&mut tx, &room, new, is_repetition).await?;
+        }
+        if room.is_group() && room.is_current() {
+            plan.contents.former = lineage::left_rooms(tx.vault.db()?, &room).await?;
         }
         let (state, keys) = tx.vault.room(id)?;
         match state.propose(keys, &plan.contents) {

@@ -117,6 +117,10 @@ pub(crate) async fn attribute(
 async fn store(tx: &mut ClientTx<'_>, room: &mut RoomRow, message: &Unattributed) -> Result<(), ClientError> {
     let sender = &message.account;
     if !room.is_current() && !is_heard_in_former(tx, room, sender).await? {
+        let extras = MimiContent::from_cbor(&message.content).ok().and_then(|content| content.extras().ok());
+        if extras.is_some_and(|extras| extras.count.is_some()) {
+            membership::left_behind::send_card(tx, room, sender, Some(message.received)).await?;
+        }
         return Ok(());
     }
     let content = match MimiContent::from_cbor(&message.content) {

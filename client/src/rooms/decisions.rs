@@ -295,7 +295,11 @@ async fn forget_ended_epoch(tx: &mut ClientTx<'_>, room: &RoomRow, epoch: Epoch)
             // No more items arrive for this room.
             return tx.vault.delete_room(&room.room);
         }
-        let (state, keys) = tx.vault.room(&room.room)?;
+        let (state, keys) = match tx.vault.room(&room.room) {
+            // The last epoch has ended before this one, and all secrets were deleted with it.
+            Err(_) if room.is_over() => return Ok(()),
+            opened => opened?,
+        };
         state.forget_epoch(keys, epoch).map_err(|error| ClientError::Room {
             doing: format!("forget epoch {epoch} of room {}", room.room),
             why: error.to_string(),

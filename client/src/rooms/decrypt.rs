@@ -32,6 +32,8 @@ pub(crate) async fn take(
 ) -> Result<ItemOutcome, ClientError> {
     match item {
         Delivery::Message(message) => decrypt(tx, room, message).await,
+        // A commit after this device's removal may have waited together with it, and the room's keys are gone by now.
+        Delivery::Decided(_) if room.state == RoomState::Removed => Ok(ItemOutcome::Done),
         Delivery::Decided(delivery) => decisions::take(tx, room, delivery).await,
         Delivery::EpochEnd(end) => decisions::epoch_end(tx, room, end).await,
         Delivery::Contradiction(told) => hub_evidence::take(tx, room, told).await,
@@ -90,14 +92,19 @@ pub(crate) async fn is_cut_off(tx: &mut ClientTx<'_>, room: &RoomRow) -> Result<
 /// others.
 pub(crate) async fn drain_with(tx: &mut ClientTx<'_>, peer: &AccountId) -> Result<(), ClientError> {
     for mut room in room::with_peer(tx.vault.db()?, peer).await? {
-        match drain(tx, &mut room).await {
-            Err(ClientError::Room { doing, why }) => {
-                desync::mark_desynced(tx, &mut room, &format!("could not {doing}: {why}")).await?;
-            }
-            drained => drained?,
-        }
+        drain_or_rejoin(tx, &mut room).await?;
     }
     Ok(())
+}
+
+/// Processes the deferred items of a room. If its MLS state fails, the room is rejoined, because each further attempt would fail too.
+pub(crate) async fn drain_or_rejoin(tx: &mut ClientTx<'_>, room: &mut RoomRow) -> Result<(), ClientError> {
+    match drain(tx, room).await {
+        Err(ClientError::Room { doing, why }) => {
+            desync::mark_desynced(tx, room, &format!("could not {doing}: {why}")).await
+        }
+        drained => drained,
+    }
 }
 
 async fn decrypt(

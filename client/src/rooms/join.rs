@@ -118,9 +118,9 @@ pub(crate) async fn join(
     }
     if room.is_group()
         && let Some(continues) = welcome.claim.peek().ok().and_then(|claim| claim.continues)
-        && let Some(ancestors) = continues.ancestors.filter(|_| continues.room == room.room)
+        && continues.room == room.room
     {
-        claimed_ancestors::put(tx.vault.db()?, &room.room, &ancestors).await?;
+        claimed_ancestors::put(tx.vault.db()?, &continues).await?;
     }
     // What was sent to a device that the account has lost is for this one now.
     let is_only_device = members

@@ -215,10 +215,21 @@ async fn continues(
     account: &AccountId,
 ) -> Result<Option<Continues>, VaultError> {
     let Some(room) = room else { return Ok(None) };
-    let Some(succession) = successors::find(db, room).await? else { return Ok(None) };
-    let chat = room::chat_id(db, room).await?;
-    let previous =
-        awaited_members::find(db, &chat, account).await?.map_or(succession.previous, |awaited| awaited.room);
-    let ancestors = List::new(successors::descent(db, room).await?).ok();
-    Ok(Some(Continues { previous, room: *room, ancestors }))
+    // The claim backs the room as a successor of its `ancestors`, so these must be rooms from which this account has followed.
+    let followed = successors::ancestors(db, room).await?;
+    let mut ancestors = successors::descent(db, room).await?;
+    let hearsay = ancestors.split_off(ancestors.iter().take_while(|room| followed.contains(room)).count());
+    let previous = match successors::find(db, room).await? {
+        Some(succession) => {
+            let chat = room::chat_id(db, room).await?;
+            awaited_members::find(db, &chat, account)
+                .await?
+                .map_or(succession.previous, |awaited| awaited.room)
+        }
+        None if hearsay.is_empty() => return Ok(None),
+        None => *room,
+    };
+    let [ancestors, hearsay] =
+        [ancestors, hearsay].map(|rooms| List::new(rooms).ok().filter(|rooms| !rooms.is_empty()));
+    Ok(Some(Continues { previous, room: *room, ancestors, hearsay }))
 }

@@ -24,6 +24,18 @@ pub(super) async fn group_state(
     Ok(contexts::newest(tx.vault.db()?, &room.room).await?.map(|context| GroupState { context, members }))
 }
 
+/// Returns the rooms of a group in which this account has been, other than the current one. Ancestors that only an inviter has named are
+/// not among them, because they may belong to another group.
+pub(super) async fn left_rooms(db: &mut SqliteConnection, room: &RoomRow) -> Result<Vec<RoomId>, VaultError> {
+    let mut rooms = successors::former_rooms(db, &room.chat).await?;
+    // Only another device of the account may have been in the previous room.
+    let previous = successors::find(db, &room.current).await?.map(|succession| succession.previous);
+    if let Some(previous) = previous.filter(|previous| !rooms.contains(previous)) {
+        rooms.insert(0, previous);
+    }
+    Ok(rooms)
+}
+
 /// Returns the last epoch of a room that this device has in common with its relay.
 pub(super) async fn known_epoch(tx: &mut ClientTx<'_>, room: &RoomRow) -> Result<Epoch, ClientError> {
     Ok(roster_checks::find_suspect(tx.vault.db()?, &room.room)

@@ -6,6 +6,7 @@ use posthouse_crypto::room::Observer;
 use posthouse_spec::account::KeyClaim;
 use posthouse_spec::cbor::List;
 use posthouse_spec::client::delivery::{Delivery, WelcomeDelivery};
+use posthouse_spec::content::Unread;
 use posthouse_spec::policy::{Committer, Member};
 use posthouse_spec::room::Role;
 use posthouse_spec::{AccountId, Domain, RoomId};
@@ -68,7 +69,7 @@ pub(crate) async fn judge(
         return Ok(Verdict::Unrelated);
     };
     let mut skipped = continues.ancestors.map_or_else(Vec::new, List::into_vec);
-    let is_rival = !skipped.is_empty() && !skipped.contains(&previous);
+    let is_rival = (!skipped.is_empty() || continues.hearsay.is_some()) && !skipped.contains(&previous);
     skipped.truncate(skipped.iter().position(|room| *room == previous).unwrap_or(0));
     let mut succession = Succession {
         previous,
@@ -185,7 +186,7 @@ async fn doubts(
     tx: &mut ClientTx<'_>,
     current: &RoomRow,
     previous: &RoomId,
-    (mut room, mut by): (Observer, Member),
+    (mut room, inviter): (Observer, Member),
     absent: &BTreeSet<AccountId>,
 ) -> Result<Option<BTreeMap<AccountId, Domain>>, ClientError> {
     let (Some(ours), Some(context)) = (
@@ -207,9 +208,9 @@ async fn doubts(
         _ => None,
     });
     let is_new_device = lineage::is_new_device(tx, current).await?;
-    let (mut backer, mut could_follow) = (None, false);
+    let rooms = [vec![current.room], lineage::left_rooms(tx.vault.db()?, current).await?].concat();
+    let (mut backer, mut could_follow) = (role_of(tx, current, previous, &inviter).await?, false);
     loop {
-        backer = backer.max(role_of(tx, current, previous, &by).await?);
         let theirs = GroupState {
             context: room.context().clone(),
             members: room.members().iter().map(|leaf| leaf.member.account).collect(),
@@ -225,13 +226,16 @@ async fn doubts(
         }
         // Commits from before the invitation may wait too, if it replaces one that was lost.
         let next = commits.find_map(|commit| room.judge(&commit).ok());
-        let committer = next.as_ref().map(|commit| commit.change.committer.clone());
-        match committer.filter(|_| next.is_some_and(|commit| room.apply(commit).is_ok())) {
-            Some(Committer::Member(member) | Committer::External(member)) => by = member,
-            None => {
-                homes.retain(|account, _| could_follow && !theirs.members.contains(account));
-                return Ok(Some(homes));
-            }
+        let change = next.as_ref().map(|commit| commit.change.clone());
+        let Some(change) = change.filter(|_| next.is_some_and(|commit| room.apply(commit).is_ok())) else {
+            homes.retain(|account, _| could_follow && !theirs.members.contains(account));
+            return Ok(Some(homes));
+        };
+        // The committer may have been invited to this room as to a new group.
+        if let Committer::Member(by) = &change.committer
+            && change.former.iter().any(|former| rooms.contains(former))
+        {
+            backer = backer.max(role_of(tx, current, previous, by).await?);
         }
     }
 }
@@ -305,6 +309,35 @@ pub(crate) async fn has_other_owner(
 pub(crate) async fn is_owner_in(tx: &mut ClientTx<'_>, request: &RequestRow) -> Result<bool, ClientError> {
     let own = tx.owner.account.id();
     Ok(invited_room(tx, request).await?.is_some_and(|room| room.context().role(&own) == Role::Owner))
+}
+
+/// Checks whether the room of an invitation has none of the group's owners as an owner, although they are not gone. No client ends such a
+/// split by itself.
+pub(crate) async fn is_disputed(
+    tx: &mut ClientTx<'_>,
+    request: &RequestRow,
+    current: &RoomRow,
+) -> Result<bool, ClientError> {
+    let (Some(theirs), Some(ours)) =
+        (invited_room(tx, request).await?, owners::decided_context(tx.vault.db()?, &current.room).await?)
+    else {
+        return Ok(false);
+    };
+    Ok(ours.owners.iter().all(|owner| theirs.context().role(owner) < Role::Owner)
+        && !owners::are_gone(tx.vault.db()?, current).await?)
+}
+
+/// Tells the members who have followed a successor that this account has not. They still read the former room.
+pub(crate) async fn tell_unfollowed(
+    tx: &mut ClientTx<'_>,
+    current: &RoomRow,
+    successor: RoomId,
+) -> Result<(), ClientError> {
+    if roster_checks::is_intact(tx.vault.db()?, current).await? {
+        tx.tell_of_members(&current.room, &Unread { unfollowed: Some(successor), ..Unread::default() })
+            .await?;
+    }
+    Ok(())
 }
 
 /// Returns the public state of the room of an invitation.

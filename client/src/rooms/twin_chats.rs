@@ -33,20 +33,27 @@ pub(super) async fn merge(
         let first = successors::ancestors(db, &room.room).await?.pop().unwrap_or(room.room);
         let ours = [vec![first], successors::descent(db, &first).await?].concat();
         let theirs = [vec![*id], successors::descent(db, id).await?].concat();
+        let distance = ours.iter().position(|ancestor| ancestor == id);
+        let skipped: Vec<_> = ours.iter().take(distance.unwrap_or(0)).skip(1).copied().collect();
+        // This account's invitations will name the skipped rooms, and so back the winner as their successor.
+        let mut names_other_group = false;
+        for skipped in &skipped {
+            names_other_group |= room::by_id(db, skipped).await?.is_some_and(|known| known.chat != twin.chat);
+        }
         // Without this check, an admin of two unrelated groups could merge them.
         if successors::wins(&ours, &theirs)
+            && !names_other_group
             && let Some(first) = room::by_id(db, &first).await?
             && is_backed(tx, &twin, room, &by).await?
         {
             let leaves = tx.vault.room(&first.room).map(|(state, _)| state.members()).unwrap_or_default();
-            let distance = ours.iter().position(|ancestor| ancestor == id);
             let succession = Succession {
                 previous: twin.room,
                 hub: first.hub,
                 founder: leaves.first().map_or(by, |leaf| leaf.member.account),
                 role: successors::rank(&first.room),
                 abandoned: false,
-                skipped: ours.iter().take(distance.unwrap_or(0)).skip(1).copied().collect(),
+                skipped,
                 based_on: None,
                 is_acting: false,
                 keeps_chat: true,

@@ -9,6 +9,7 @@ use posthouse_spec::{Alias, DeviceId, Millis, PublicKey, RoomId};
 
 use super::authorship::IN_TRANSIT_MS;
 use super::client_tx::ClientTx;
+use super::membership;
 use crate::error::{ClientError, VaultError};
 use crate::model::room_summary::RoomState;
 use crate::vault::Tx;
@@ -106,6 +107,10 @@ pub(crate) async fn take(tx: &mut ClientTx<'_>, welcome: &WelcomeDelivery) -> Re
         && here.is_none()
         && let Some(previous) = previous_room(tx.vault.db()?, continues).await?
     {
+        if let Some(previous) = room::by_id(tx.vault.db()?, &previous).await? {
+            // The inviter may have moved the group without knowing of their removal.
+            membership::left_behind::send_card(tx, &previous, &claim.claimant, None).await?;
+        }
         // The inviter's role in the group decides, and not whether they are a contact.
         tx.work = true;
         return Ok(

@@ -24,7 +24,7 @@ use crate::model::room_summary::RoomState;
 use crate::rooms::client_tx::ClientTx;
 use crate::rooms::owners;
 use crate::rooms::successor::Purpose;
-use crate::rooms::{decrypt, leaving, moved_accounts, readmission, successor};
+use crate::rooms::{decrypt, leaving, membership, moved_accounts, readmission, successor};
 use crate::vault::account::records;
 use crate::vault::db::sql::SqliteConnection;
 use crate::vault::delivery::missing;
@@ -238,6 +238,11 @@ pub(super) async fn examine(
     let Some(mut room) = room::by_id(tx.vault.db()?, id).await?.filter(RoomRow::is_current) else {
         return Ok(());
     };
+    if let Some(answer) = answer.as_ref().filter(|answer| answer.kept.is_some() && suspect.kept.is_none()) {
+        for member in &answer.members {
+            membership::left_behind::send_card(&mut tx, &room, &member.account, None).await?;
+        }
+    }
     match answer
         .and_then(|answer| Some((answer.kept?, answer.known)))
         .filter(|_| room.state == RoomState::Active)
@@ -255,7 +260,7 @@ pub(super) async fn examine(
         None => {
             roster_checks::end_suspicion(tx.vault.db()?, id).await?;
             if room.state == RoomState::Active {
-                decrypt::drain(&mut tx, &mut room).await?;
+                decrypt::drain_or_rejoin(&mut tx, &mut room).await?;
             }
         }
     }

@@ -1,17 +1,21 @@
-//! Removals outlast the successors of a group.
+//! Removals outlast the successors of a group, and only its members' consent moves it.
 
 use posthouse_spec::RoomId;
+use posthouse_spec::account::Continues;
+use posthouse_spec::card::Removal;
+use posthouse_spec::cbor::List;
 use posthouse_spec::client::Delivery;
 use posthouse_spec::room::Role;
 
-use super::group_helpers::{change, events, group, member, says};
+use super::group_helpers::{change, events, group, member, says, state};
 use super::hub::Hub;
 use super::world::{Person, World};
 use crate::model::room::RoomEvent;
 use crate::rooms::client_tx::ClientTx;
 use crate::rooms::lost_messages;
-use crate::vault::rooms::{changes, room};
-use crate::{RoomChange, clock};
+use crate::rooms::membership::left_behind;
+use crate::vault::rooms::{cards, changes, claimed_ancestors, room, successors};
+use crate::{RoomChange, RoomState, clock};
 
 /// Returns a group of Alice, in which Bob is an admin. Carol and Dave are members.
 async fn four(hub: &Hub) -> ([Person; 4], RoomId) {
@@ -248,4 +252,92 @@ async fn a_change_is_dated_by_the_clock_offset_that_is_measured_after_it() {
     bob.gets(&hub.take(&bob)).await;
     hub.settle(&[&bob]).await;
     assert_eq!(hub.accounts(&room).len(), 4);
+}
+
+/// Returns another group of Dave, whose invitations say from now on that it continues `room`. Alice has joined it before that.
+async fn false_successor(hub: &Hub, alice: &Person, dave: &Person, room: RoomId) -> RoomId {
+    let other = group(hub, &[dave, alice]).await;
+    change(dave, &other, RoomChange::Role { member: member(alice), role: Role::Admin }).await;
+    hub.settle(&[dave, alice]).await;
+    let record = serde_json::json!({
+        "previous": room, "hub": dave.alias().domain, "founder": dave.context().owner.account.id(), "role": "owner",
+    });
+    let mut tx = ClientTx::begin(dave.context()).await.expect("the vault");
+    let succession = serde_json::from_value(record).expect("a record");
+    successors::put(tx.vault.db().expect("the vault"), &other, &succession, None).await.expect("stored");
+    tx.commit().await.expect("the vault");
+    other
+}
+
+#[tokio::test]
+async fn an_owner_does_not_back_a_successor_that_she_takes_for_another_group() {
+    let hub = Hub::new(World::new()).await;
+    let ([alice, _, carol, dave], room) = Box::pin(four(&hub)).await;
+    let other = Box::pin(false_successor(&hub, &alice, &dave, room)).await;
+    change(&dave, &other, RoomChange::Add { alias: carol.alias().clone() }).await;
+    hub.settle(&[&dave, &alice]).await;
+    change(&alice, &other, RoomChange::Policy { write: None, add: Some(Role::Member), change: None }).await;
+    hub.settle(&[&alice, &carol]).await;
+    assert_eq!(
+        alice.client.room_rules(&other).await.expect("the room").expect("its rules").add,
+        Role::Member
+    );
+    let moves = carol.client.room_moves(&room).await.expect("the room");
+    assert_eq!((moves.current_room, moves.offers.len()), (None, 1));
+}
+
+#[tokio::test]
+async fn an_owner_does_not_back_a_successor_by_passing_on_what_her_invitation_has_claimed() {
+    let hub = Hub::new(World::new()).await;
+    let ([alice, _, carol, _], room) = Box::pin(four(&hub)).await;
+    let other = group(&hub, &[&alice]).await;
+    let claimed =
+        Continues { previous: room, room: other, ancestors: List::new(vec![room]).ok(), hearsay: None };
+    let mut tx = ClientTx::begin(alice.context()).await.expect("the vault");
+    claimed_ancestors::put(tx.vault.db().expect("the vault"), &claimed).await.expect("stored");
+    tx.commit().await.expect("the vault");
+    change(&alice, &other, RoomChange::Add { alias: carol.alias().clone() }).await;
+    hub.settle(&[&alice, &carol]).await;
+    assert_eq!(carol.client.room_moves(&room).await.expect("the room").current_room, None);
+    assert_eq!(carol.client.members(&other).await.expect("she has joined").len(), 2);
+}
+
+#[tokio::test]
+async fn only_an_admins_own_card_about_this_account_closes_a_group() {
+    let hub = Hub::new(World::new()).await;
+    let ([_, bob, carol, dave], room) = Box::pin(four(&hub)).await;
+    let (id, time) = (|person: &Person| person.context().owner.account.id(), clock::now().after(60_000));
+    for (signer, device, sender, account, expected) in [
+        (&dave, &dave, &dave, &carol, RoomState::Active),
+        (&dave, &dave, &bob, &carol, RoomState::Active),
+        (&dave, &bob, &bob, &carol, RoomState::Active),
+        (&bob, &bob, &bob, &dave, RoomState::Active),
+        (&bob, &bob, &bob, &carol, RoomState::Removed),
+    ] {
+        let device = device.context().owner.device.device_id();
+        let removal = Removal { room, account: id(account), time, sender: id(sender), device };
+        let mut tx = ClientTx::begin(carol.context()).await.expect("the vault");
+        left_behind::take_card(&mut tx, &signer.context().owner.device.sign(&removal), time)
+            .await
+            .expect("taken");
+        tx.commit().await.expect("the vault");
+        assert_eq!(state(&carol, &room).await, expected);
+    }
+}
+
+#[tokio::test]
+async fn many_messages_of_a_removed_person_cause_one_card() {
+    let hub = Hub::new(World::new()).await;
+    let ([alice, _, _, dave], room) = Box::pin(four(&hub)).await;
+    change(&alice, &room, RoomChange::Remove { member: member(&dave) }).await;
+    hub.settle(&[&alice]).await;
+    let mut tx = ClientTx::begin(alice.context()).await.expect("the vault");
+    let room =
+        room::by_id(tx.vault.db().expect("the vault"), &room).await.expect("the vault").expect("the room");
+    for _ in 0..3 {
+        left_behind::send_card(&mut tx, &room, &dave.context().owner.account.id(), None)
+            .await
+            .expect("queued");
+    }
+    assert_eq!(cards::all(tx.vault.db().expect("the vault")).await.expect("the vault").len(), 1);
 }

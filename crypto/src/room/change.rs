@@ -51,6 +51,7 @@ impl EpochState<'_> {
             if let Ok(data) = CommitData::from_cbor(aad) {
                 change.memberships = data.memberships.map(List::into_vec);
                 change.rights = data.rights.unwrap_or_default().into_vec();
+                change.former = data.former.unwrap_or_default().into_vec();
             }
         }
         let suite = suite::suite(self.group.ciphersuite())?;
@@ -159,6 +160,7 @@ fn empty_change(committer: Committer) -> Change {
         foreign: false,
         memberships: None,
         rights: Vec::new(),
+        former: Vec::new(),
     }
 }
 

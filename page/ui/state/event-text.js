@@ -83,6 +83,7 @@ export function noticeText(notice, shown, ownAccount) {
     case 'move-offered':
       return t('notice.move-offered', {who, hub: notice.hub});
     case 'removed-is-back':
+    case 'not-followed':
     case 'needs-admin':
       return t(`notice.${notice.notice}`, {who});
     case 'readmission':

@@ -63,6 +63,8 @@ record! {
         -17 => rights: Option<List<DatedRight, MAX_MEMBERSHIPS>>,
         /// The other rooms of the group in which the sender has been.
         -18 => former: Option<List<RoomId, MAX_UNREAD>>,
+        /// A successor that the sender does not follow.
+        -19 => unfollowed: Option<RoomId>,
     }
 }
 

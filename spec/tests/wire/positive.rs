@@ -107,6 +107,7 @@ fn identity(set: &mut VectorSet) {
         previous: room(),
         room: posthouse_spec::RoomId::new([0x5c; 32]),
         ancestors: Some(list(vec![room()])),
+        hearsay: None,
     };
     set.one("continues", "a room is the successor of another one", &continues);
     let successor = posthouse_spec::account::KeyClaim { continues: Some(continues), ..key_claim() };
@@ -199,6 +200,8 @@ fn rooms(set: &mut VectorSet) {
     set.one("join-outcome", "a code", &JoinOutcome::UsedUp);
     set.one("join-answer", "the answer to the request", &JoinAnswer { outcome: JoinOutcome::Waits });
     set.one("moved", "the news of a move", &moved());
+    set.one("removal", "the news of a removal", &removal());
+    set.signed("signed-removal", &removal());
     set.each("card", "the content of a card, before padding", cards());
     set.one("welcome-bundle", "what new members need", &welcome_bundle());
     set.put("commit-upload/plain", "commit-upload", "without new members", commit_upload(false).to_cbor());
@@ -469,8 +472,12 @@ fn moving(set: &mut VectorSet) {
     set.put("unread/awaited", "unread", "with the members who are awaited in a successor", awaited.to_cbor());
     let added = Membership { account: bob(), state: MembershipState::Added, time: NOW };
     set.one("membership", "the decision to add somebody", &added);
-    let data =
-        CommitData { claims: list(Vec::new()), memberships: Some(list(vec![added.clone()])), rights: None };
+    let data = CommitData {
+        claims: list(Vec::new()),
+        memberships: Some(list(vec![added.clone()])),
+        rights: None,
+        former: Some(list(vec![room()])),
+    };
     set.one("commit-data", "of a commit that brings a member into a successor", &data);
     let promoted =
         DatedRight { kind: RightKind::Role, time: NOW, account: Some(bob()), role: Some(Role::Admin) };
@@ -481,6 +488,7 @@ fn moving(set: &mut VectorSet) {
         memberships: Some(list(vec![added])),
         rights: Some(list(vec![promoted])),
         former: Some(list(vec![room()])),
+        unfollowed: Some(room()),
         banned: Some(list(vec![banned])),
         excluded: Some(list(vec![alice()])),
         ..Unread::default()

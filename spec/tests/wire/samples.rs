@@ -267,6 +267,10 @@ pub(crate) fn moved() -> Moved {
     }
 }
 
+pub(crate) fn removal() -> Removal {
+    Removal { room: room(), account: bob(), time: NOW, sender: alice(), device: join_ask().device }
+}
+
 pub(crate) fn cards() -> Vec<(&'static str, Card)> {
     let answer = JoinAnswer { outcome: JoinOutcome::Waits };
     vec![
@@ -274,6 +278,7 @@ pub(crate) fn cards() -> Vec<(&'static str, Card)> {
         ("join-answer", Card::JoinAnswer(answer)),
         ("moved", Card::Moved(moved())),
         ("readmit", Card::Readmit(signed(&LeaveClaim { home: Some(domain("c.example")), ..leave_claim() }))),
+        ("removal", Card::Removal(signed(&removal()))),
     ]
 }
 

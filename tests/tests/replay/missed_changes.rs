@@ -661,3 +661,113 @@ fn a_founder_who_was_made_an_owner_unawares_stays_one_in_the_next_move() {
         world.all_see("bob eve", &group, "olga:owner adam:owner bob:admin cara:member eve:member").await;
     });
 }
+
+#[test]
+fn a_decision_that_changes_nothing_in_the_former_room_outweighs_an_earlier_one_in_the_successor() {
+    story(async |world| {
+        let group = group(world).await;
+        world.change("olga", &group, "owner", "adam").await;
+        split(world, &group).await;
+        world.change("adam", &group, "admin", "bob").await;
+        world.change("olga", &group, "member", "bob").await;
+        world.restore_links();
+        world.wait(300).await;
+        world.all_see("olga adam", &group, "olga:owner adam:owner bob:member cara:member eve:member").await;
+    });
+}
+
+#[test]
+fn a_decision_that_changes_nothing_in_the_former_room_yields_to_a_later_one_in_the_successor() {
+    story(async |world| {
+        let group = group(world).await;
+        world.change("olga", &group, "owner", "adam").await;
+        world.change("olga", &group, "member", "bob").await;
+        split(world, &group).await;
+        world.change("adam", &group, "admin", "bob").await;
+        world.restore_links();
+        world.wait(300).await;
+        world.all_see("olga adam", &group, "olga:owner adam:owner bob:admin cara:member eve:member").await;
+    });
+}
+
+#[test]
+fn a_founder_catches_up_with_a_promotion_whose_device_was_replaced_since() {
+    story(async |world| {
+        let group = group(world).await;
+        world.back_up("olga").await;
+        world.offline("adam").await;
+        world.change("olga", &group, "admin", "bob").await;
+        world.move_group("adam", &group).await;
+        world.move_from_backup("olga", "b").await.expect("the account moves");
+        world.wait(3).await;
+        world.online("adam").await;
+        world.wait(300).await;
+        world.all_see("olga adam", &group, "olga:owner adam:admin bob:admin cara:member eve:member").await;
+    });
+}
+
+/// Olga and Adam own the group, and take each other's role on the two sides of a partition.
+async fn dispute(world: &mut World) -> RoomId {
+    let group = group(world).await;
+    world.change("olga", &group, "owner", "adam").await;
+    split(world, &group).await;
+    world.change("olga", &group, "member", "adam").await;
+    world.change("adam", &group, "member", "olga").await;
+    group
+}
+
+async fn warnings(world: &World, group: RoomId, reader: &str, about: &str) -> usize {
+    world[reader]
+        .count_lines(&Conversation::Room(group), &format!("{about}@a.localhost has not followed"))
+        .await
+}
+
+#[test]
+fn both_sides_see_a_dispute_between_owners_and_nothing_is_lost_when_one_side_follows() {
+    story(async |world| {
+        let group = dispute(world).await;
+        world.restore_links();
+        world.wait(300).await;
+        world.say("bob", &Conversation::Room(group), "meanwhile").await;
+        for name in ["olga", "cara", "eve"] {
+            assert_eq!(
+                [warnings(world, group, "adam", name).await, warnings(world, group, "bob", name).await],
+                [1, 1]
+            );
+        }
+        world["eve"].client.decline_room_move(&group).await.expect("she is asked");
+        world.wait(10).await;
+        assert_eq!(warnings(world, group, "bob", "eve").await, 1);
+        world["olga"].client.follow_room(&group, None).await.expect("she is asked");
+        for name in ["olga", "cara"] {
+            world.gets(name, &Conversation::Room(group), "meanwhile").await;
+        }
+        world.all_hear_each_other("olga adam bob cara", &group).await;
+    });
+}
+
+#[test]
+fn a_founder_whom_the_other_side_has_removed_sees_the_dispute() {
+    story(async |world| {
+        let group = dispute(world).await;
+        world.change("olga", &group, "remove", "adam").await;
+        world.restore_links();
+        world.wait(300).await;
+        assert_eq!(warnings(world, group, "adam", "olga").await, 1);
+    });
+}
+
+#[test]
+fn the_members_see_who_has_declined_a_move() {
+    story(async |world| {
+        let group = group(world).await;
+        world.relay("a").kill().await;
+        world.move_group("bob", &group).await;
+        world.wait(60).await;
+        let chat = Conversation::Room(group);
+        assert_eq!(world["bob"].count_lines(&chat, "has not followed").await, 0);
+        world["adam"].client.decline_room_move(&group).await.expect("he is asked");
+        world.wait(10).await;
+        assert_eq!(world["bob"].count_lines(&chat, "adam@b.localhost has not followed").await, 1);
+    });
+}

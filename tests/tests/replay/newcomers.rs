@@ -129,16 +129,49 @@ fn the_merged_chat_has_the_reactions_and_drafts_of_both_and_open_lists_are_told(
 }
 
 #[test]
-fn a_member_who_arrives_late_gets_what_a_newcomer_has_written_and_a_later_newcomer_does_not() {
+fn a_member_who_arrives_late_gets_what_a_newcomer_has_written() {
     story(async |world| {
         let group = split(world, "olga").await;
-        world.add_people("gina@a").await;
         add_finn(world, "olga", &group).await;
         world.joins("finn", &group).await;
         world.say("finn", &Conversation::Room(world["finn"].id_of(&group).await), "hello").await;
-        world.change("olga", &group, "add", "gina").await;
         world.restore_links();
         world.gets("adam", &Conversation::Room(group), "hello").await;
-        world.never_gets("gina", "hello").await;
+    });
+}
+
+/// Lets Gina join Olga's side as an admin, and add Finn there.
+async fn join_through_a_newcomer(world: &mut World, group: &RoomId) {
+    world.add_people("gina@a").await;
+    world.change("olga", group, "add", "gina").await;
+    world.joins("gina", group).await;
+    world.change("olga", group, "admin", "gina").await;
+    add_finn(world, "gina", &world["gina"].id_of(group).await).await;
+    world.joins("finn", group).await;
+}
+
+#[test]
+fn a_member_who_arrives_late_gets_what_somebody_has_written_whom_a_newcomer_has_added() {
+    story(async |world| {
+        let group = split(world, "olga").await;
+        join_through_a_newcomer(world, &group).await;
+        world.say("finn", &Conversation::Room(world["finn"].id_of(&group).await), "hello").await;
+        world.restore_links();
+        world.gets("adam", &Conversation::Room(group), "hello").await;
+    });
+}
+
+#[test]
+fn somebody_whom_a_newcomer_and_the_other_side_have_added_has_one_chat() {
+    story(async |world| {
+        let group = split(world, "olga adam").await;
+        join_through_a_newcomer(world, &group).await;
+        add_finn(world, "adam", &group).await;
+        world.accept_all("finn").await;
+        world.wait(15).await;
+        assert_eq!(world["finn"].only_group().await, None);
+        world.restore_links();
+        world.until("finn has one chat", async || world["finn"].only_group().await.is_some()).await;
+        world.all_hear_each_other("olga adam gina finn", &group).await;
     });
 }

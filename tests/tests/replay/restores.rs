@@ -1,6 +1,7 @@
 //! Relays that are restored from a backup.
 
 use posthouse_client::{Conversation, MessageState, OldDevices, RoomState};
+use posthouse_spec::RoomId;
 
 use crate::bed::{World, story};
 
@@ -357,5 +358,120 @@ fn a_new_invitation_replaces_an_offer_whose_room_the_relay_has_lost() {
         world.restore_links();
         world.wait(120).await;
         world.all_hear_each_other("olga bob dave", &group).await;
+    });
+}
+
+/// Returns a group whose relay has a backup, and in which Mal is offline.
+async fn backed_up_group(world: &mut World) -> RoomId {
+    world.add_people("ada@a ben@a mal@a").await;
+    let group = world.group("ada", "ben mal").await;
+    world.relay("a").back_up().await;
+    world.offline("mal").await;
+    group
+}
+
+async fn is_told_of_the_removal(world: &mut World, group: &RoomId) {
+    world.wait(60).await;
+    world.online("mal").await;
+    world.until("mal is told", async || world["mal"].state(group).await == Some(RoomState::Removed)).await;
+    assert!(world["mal"].client.send_texts(&Conversation::Room(*group), &["unheard"]).await.is_err());
+    world.change("ada", group, "add", "mal").await;
+    world.joins("mal", group).await;
+    world.all_hear_each_other("ada ben mal", group).await;
+}
+
+#[test]
+fn somebody_whose_removal_the_relay_has_lost_is_told_of_it_and_can_be_added_again() {
+    story(async |world| {
+        let group = backed_up_group(world).await;
+        world.change("ada", &group, "remove", "mal").await;
+        world.relay("a").restore().await;
+        is_told_of_the_removal(world, &group).await;
+    });
+}
+
+#[test]
+fn somebody_who_is_removed_while_the_group_heals_is_told_of_it() {
+    story(async |world| {
+        let group = backed_up_group(world).await;
+        world.change("ada", &group, "admin", "ben").await;
+        for name in ["ada", "ben"] {
+            world.offline(name).await;
+        }
+        world.relay("a").restore().await;
+        world.change("ada", &group, "remove", "mal").await;
+        world.online("ada").await;
+        world.wait(60).await;
+        world.online("ben").await;
+        is_told_of_the_removal(world, &group).await;
+    });
+}
+
+#[test]
+fn the_news_of_a_lost_removal_does_not_end_a_later_membership() {
+    story(async |world| {
+        world.add_people("ada@a ben@a mal@a").await;
+        let group = world.group("ada", "ben mal").await;
+        world.change("ada", &group, "admin", "ben").await;
+        world.relay("a").back_up().await;
+        world.change("ada", &group, "remove", "mal").await;
+        world.offline("ben").await;
+        world.change("ada", &group, "add", "mal").await;
+        world.joins("mal", &group).await;
+        for name in ["ada", "mal"] {
+            world.offline(name).await;
+        }
+        world.relay("a").restore().await;
+        for name in ["ben", "mal", "ada"] {
+            world.online(name).await;
+            world.wait(5).await;
+            assert_ne!(world["mal"].state(&group).await, Some(RoomState::Removed));
+        }
+        world.wait(300).await;
+        world.all_hear_each_other("ada ben mal", &group).await;
+    });
+}
+
+#[test]
+fn a_device_learns_of_its_removal_although_it_reads_that_together_with_a_restore() {
+    story(async |world| {
+        let group = backed_up_group(world).await;
+        world.relay("a").restore().await;
+        world.wait(60).await;
+        world.change("ada", &group, "remove", "mal").await;
+        world.change("ada", &group, "admin", "ben").await;
+        is_told_of_the_removal(world, &group).await;
+    });
+}
+
+#[test]
+fn somebody_who_moves_the_group_unaware_of_their_lost_removal_is_told_of_it() {
+    story(async |world| {
+        let group = backed_up_group(world).await;
+        world.change("ada", &group, "admin", "mal").await;
+        world.online("mal").await;
+        world.offline("mal").await;
+        world.relay("a").back_up().await;
+        world.change("ada", &group, "remove", "mal").await;
+        world.relay("a").restore().await;
+        world.move_group("mal", &group).await;
+        world.wait(60).await;
+        world.online("mal").await;
+        world
+            .until("mal is told", async || world["mal"].state(&group).await == Some(RoomState::Removed))
+            .await;
+        world.all_see("ada ben", &group, "ada:owner ben:member").await;
+    });
+}
+
+#[test]
+fn somebody_is_told_of_a_lost_removal_although_the_first_news_of_it_has_expired() {
+    story(async |world| {
+        let group = backed_up_group(world).await;
+        world.change("ada", &group, "remove", "mal").await;
+        world.relay("a").restore().await;
+        world.wait(60).await;
+        world.pass_days(32).await;
+        is_told_of_the_removal(world, &group).await;
     });
 }

@@ -5,14 +5,14 @@ use posthouse_spec::content::Unread;
 use posthouse_spec::room::{Membership, MembershipState, Role};
 use posthouse_spec::{AccountId, Domain, Millis, RoomId};
 
-use super::rules;
+use super::{left_behind, rules};
 use crate::error::{ClientError, VaultError};
 use crate::model::moving::ChatNotice;
 use crate::model::room::RoomEvent;
 use crate::model::room_change::{ChangeState, RoomChange, Who};
 use crate::model::room_summary::RoomState;
 use crate::rooms::client_tx::ClientTx;
-use crate::rooms::{closed, owners, rights, room_events, shared_links, team_rule};
+use crate::rooms::{rights, room_events, shared_links, team_rule};
 use crate::vault::delivery::sent_counts::{self, Marker};
 use crate::vault::messages::order::EventTime;
 use crate::vault::people::requests;
@@ -20,9 +20,7 @@ use crate::vault::rooms::awaited_members::AwaitedMember;
 use crate::vault::rooms::changes::{Automatic, ChangeRow};
 use crate::vault::rooms::room::RoomRow;
 use crate::vault::rooms::teams::{self, Tie};
-use crate::vault::rooms::{
-    awaited_members, changes, contexts, members, memberships, movers, room, roster_checks, successors,
-};
+use crate::vault::rooms::{awaited_members, changes, contexts, members, memberships, movers};
 
 /// Time before a removal is repeated, milliseconds. Meanwhile others can tell of a later addition.
 const REMOVE_AFTER_MS: u64 = 5_000;
@@ -54,7 +52,7 @@ pub(crate) async fn learn(
         if membership.state == MembershipState::Removed {
             shared_links::note_removal(tx, &room.chat, account).await?;
         }
-        tell_former_rooms(tx, room, membership, source).await?;
+        left_behind::tell_former_rooms(tx, room, membership, source).await?;
     } else if known.is_out() {
         changes::withdraw(db, &room.current, account, Automatic::Removal).await?;
         sent_counts::add_audience(db, &room.current).await?;
@@ -200,31 +198,6 @@ pub(crate) async fn decide_without_commit(
     enforce(tx, room).await.map(|()| true)
 }
 
-/// Handles this account's removal from a former room. If no other member has entered the current one, none will, so it is closed too.
-pub(crate) async fn close_unfollowed(
-    tx: &mut ClientTx<'_>,
-    former: &RoomRow,
-    by: AccountId,
-) -> Result<(), ClientError> {
-    let (db, own) = (tx.vault.db()?, tx.owner.account.id());
-    let current = room::by_id(db, &former.current).await?;
-    let Some(mut current) =
-        current.filter(|current| !former.is_current() && current.is_in_use() && current.first_epoch.0 == 0)
-    else {
-        return Ok(());
-    };
-    let has_right = owners::decided_context(db, &current.room)
-        .await?
-        .is_some_and(|context| by != own && rules::may_remove(&context, &by, &own));
-    let is_alone = tx.vault.room(&current.room).is_ok_and(|(state, _)| {
-        state.members().iter().all(|leaf| leaf.member.account == own || !state.has_acted(leaf.member.leaf))
-    });
-    if has_right && is_alone {
-        closed::close_removed(tx, &mut current, by, EventTime::Decided(None)).await?;
-    }
-    Ok(())
-}
-
 /// Adds the line for a decision that no commit has shown.
 pub(super) async fn show(
     tx: &mut ClientTx<'_>,
@@ -312,33 +285,6 @@ pub(crate) async fn invite_later(
         let due = now.after(rand::random_range(INVITE_AFTER_MS));
         changes::delay(db, change, due, "the member who has moved the group goes first").await?;
         tx.work = true;
-    }
-    Ok(())
-}
-
-/// Tells the other rooms of a group of a removal, because the person and others may still write there. The remover does this, and so
-/// does the founder of a rival that has lost, which the remover may never have joined.
-async fn tell_former_rooms(
-    tx: &mut ClientTx<'_>,
-    room: &RoomRow,
-    membership: &Membership,
-    source: Option<&AccountId>,
-) -> Result<(), ClientError> {
-    if membership.state != MembershipState::Removed {
-        return Ok(());
-    }
-    let ancestors = successors::ancestors(tx.vault.db()?, &room.current).await?;
-    for former in successors::former_rooms(tx.vault.db()?, &room.chat).await? {
-        let db = tx.vault.db()?;
-        if let Some(former) = room::by_id(db, &former).await?
-            && (source == Some(&tx.owner.account.id())
-                || former.first_epoch.0 == 0 && !ancestors.contains(&former.room))
-            && members::find(db, &former.room, &membership.account).await?.is_some()
-            && roster_checks::is_intact(db, &former).await?
-        {
-            let removed = Unread { removed: Some(membership.account), ..Unread::default() };
-            tx.tell_as_of(&former.room, &removed, membership.time).await?;
-        }
     }
     Ok(())
 }

@@ -6,15 +6,18 @@ use posthouse_spec::limits::{MAX_MEMBERSHIPS, MAX_UNREAD};
 use posthouse_spec::room::{Membership, MembershipState, Role, RoomContext};
 use posthouse_spec::{AccountId, Millis};
 
-use super::{apply, rules};
-use crate::error::ClientError;
+use super::{apply, left_behind, rules};
+use crate::error::{ClientError, VaultError};
 use crate::model::room_change::{ChangeState, RoomChange};
 use crate::rooms::client_tx::ClientTx;
 use crate::rooms::{closed, lineage, owners, rights, team_rule};
+use crate::vault::db::sql::SqliteConnection;
 use crate::vault::delivery::sent_counts::{self, Marker};
 use crate::vault::messages::order::EventTime;
 use crate::vault::rooms::room::RoomRow;
-use crate::vault::rooms::{awaited_members, changes, contexts, members, memberships, room, successors};
+use crate::vault::rooms::{
+    awaited_members, changes, claimed_ancestors, contexts, members, memberships, room, successors,
+};
 
 /// Age up to which admins pass decisions on without being asked, milliseconds: 60 days. Newer members learn from them who was in the
 /// group.
@@ -30,7 +33,7 @@ pub(crate) async fn announce(tx: &mut ClientTx<'_>, room: &RoomRow) -> Result<()
         .into_iter()
         .map(|row| row.membership)
         .collect();
-    for account in &awaited {
+    for account in &absent(db, room).await? {
         stated.push(memberships::of(db, &room.chat, account).await?.membership);
     }
     let has_moved = successors::has_moved(db, &room.room).await?;
@@ -56,6 +59,20 @@ pub(crate) async fn announce(tx: &mut ClientTx<'_>, room: &RoomRow) -> Result<()
             .await?;
     }
     Ok(())
+}
+
+/// Returns the members who have not arrived in the current room. A newcomer awaits nobody, and knows them only from statements.
+pub(crate) async fn absent(db: &mut SqliteConnection, room: &RoomRow) -> Result<Vec<AccountId>, VaultError> {
+    let mut absent = awaited_members::all(db, &room.chat).await?;
+    if !claimed_ancestors::of(db, &room.chat).await?.is_empty() {
+        for known in memberships::all(db, &room.chat).await? {
+            let account = known.membership.account;
+            if known.source.is_some() && !known.is_out() && !memberships::belongs(db, room, &account).await? {
+                absent.push(account);
+            }
+        }
+    }
+    Ok(absent)
 }
 
 /// Announces again if a member of the current room has made a commit in a former one. They may take the two rooms for two groups.
@@ -96,6 +113,9 @@ pub(crate) async fn take(
         return Ok(());
     }
     let own = tx.owner.account.id();
+    if said.unfollowed == Some(room.current) && by != own {
+        left_behind::show_unfollowed(tx, room, by).await?;
+    }
     let stated = match (&said.memberships, said.removed, &said.awaited) {
         (Some(stated), ..) => stated.to_vec(),
         (None, Some(account), _) if account == own => {

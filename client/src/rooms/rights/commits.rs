@@ -12,7 +12,7 @@ use crate::rooms::client_tx::ClientTx;
 use crate::rooms::{lineage, owners};
 use crate::vault::delivery::sent_counts::{self, Marker};
 use crate::vault::rooms::changes::ChangeRow;
-use crate::vault::rooms::decided_rights::DecidedRight;
+use crate::vault::rooms::decided_rights::{DecidedRight, SeenCommit};
 use crate::vault::rooms::memberships::MembershipRow;
 use crate::vault::rooms::room::RoomRow;
 use crate::vault::rooms::{decided_rights, memberships, room, successors};
@@ -117,14 +117,14 @@ pub(crate) async fn finish_without(tx: &mut ClientTx<'_>, change: &ChangeRow) ->
             decided_rights::forget(db, &change.chat, Some(right)).await?;
         } else if !change.automatic
             && change.state == ChangeState::Done
-            && successors::has_moved(db, &change.room).await?
             && owners::decided_context(db, &change.room)
                 .await?
                 .is_some_and(|context| right.may_be_set(&context, &own))
             && let Some(room) = room::by_id(db, &change.room).await?
         {
-            let (time, commit) =
-                (now.max(rules::after(known.as_ref())), Some(repeat::last_commit(&room, now)));
+            // It counts like the room's next commit, which no successor that exists by now can contain.
+            let commit = Some(SeenCommit { room: room.room, epoch: room.epoch, time: now });
+            let time = now.max(rules::after(known.as_ref()));
             let decided = DecidedRight { right, time, commit, author: None, is_missed: false };
             decided_rights::put(db, &room.chat, &decided).await?;
             sent_counts::want_marker(db, &room.room, Marker::IfCounted).await?;

@@ -196,9 +196,15 @@ async fn is_valid(
     let Some((author, device)) = decided.author else { return Ok(true) };
     let membership = memberships::of(tx.vault.db()?, &room.chat, &author).await?.membership;
     let has_left_since = membership.state == MembershipState::Left && membership.time >= decided.time;
+    // The successor would contain a commit from before the move if its founder had read the mailbox first.
+    let moved = room::created(tx.vault.db()?, &room.current).await?;
+    let is_catching_up = lineage::founding(tx, room)
+        .await?
+        .zip(decided.commit)
+        .is_some_and(|(next, commit)| commit.room == next.previous && commit.time <= tx.relay_time(moved));
     Ok(decided.commit.is_some_and(|commit| tx.time() < commit.time.after(MAX_AGE_MS))
         && (has_left_since || memberships::belongs(tx.vault.db()?, room, &author).await?)
-        && devices::is_active(tx, &author, &device).await?)
+        && (is_catching_up || devices::is_active(tx, &author, &device).await?))
 }
 
 /// Checks whether the user is about to decide on the same subject, or to take rights from the author of a decision.

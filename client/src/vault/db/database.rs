@@ -57,6 +57,7 @@ const MIGRATIONS: &[(i64, &str, &str)] = &[
     (40, "witnessed changes", include_str!("../../../migrations/0040_witnessed_changes.sql")),
     (41, "decided rights", include_str!("../../../migrations/0041_decided_rights.sql")),
     (42, "claimed ancestors", include_str!("../../../migrations/0042_claimed_ancestors.sql")),
+    (43, "removal cards", include_str!("../../../migrations/0043_removal_cards.sql")),
 ];
 
 /// The table of applied migrations, in the format of sqlx, by which earlier versions recognise a newer vault.

@@ -152,6 +152,7 @@ pub(crate) const EXCLUDED_TABLES: &[&str] = &[
     "memberships",
     "decided_rights",
     "claimed_ancestors",
+    "removal_cards",
     "movers",
     "account_news",
     "warnings",

@@ -227,3 +227,18 @@ pub(crate) async fn is_told_of_teams(db: &mut SqliteConnection, chat: &RoomId) -
     );
     Ok(query.bind(chat.as_bytes().as_slice()).fetch_one(db).await?)
 }
+
+/// Checks whether a chat has got a line with this notice since a time.
+pub(crate) async fn has_notice(
+    db: &mut SqliteConnection,
+    chat: &RoomId,
+    notice: &ChatNotice,
+    since: Millis,
+) -> Result<bool, VaultError> {
+    let query = sql::query_scalar(
+        "SELECT EXISTS (SELECT 1 FROM messages WHERE room = ? AND kind = 'room' AND received >= ? AND details -> '$.notice' = json(?))",
+    );
+    let query =
+        query.bind(chat.as_bytes().as_slice()).bind(int(since.0)).bind(json_column(&Some(notice.clone()))?);
+    Ok(query.fetch_one(db).await?)
+}

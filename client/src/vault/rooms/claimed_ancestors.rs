@@ -1,6 +1,7 @@
 //! Table of the rooms from which a successor descends according to its invitation. A newcomer knows none of them.
 
 use posthouse_spec::RoomId;
+use posthouse_spec::account::Continues;
 use posthouse_spec::cbor::{Cbor as _, List};
 use posthouse_spec::limits::MAX_ANCESTORS;
 
@@ -11,11 +12,10 @@ use crate::vault::db::sql::{self, SqliteConnection};
 /// Newest first.
 type Ancestors = List<RoomId, MAX_ANCESTORS>;
 
-pub(crate) async fn put(
-    db: &mut SqliteConnection,
-    room: &RoomId,
-    ancestors: &Ancestors,
-) -> Result<(), VaultError> {
+pub(crate) async fn put(db: &mut SqliteConnection, continues: &Continues) -> Result<(), VaultError> {
+    let Continues { room, ancestors, hearsay, .. } = continues;
+    let named = ancestors.iter().chain(hearsay).flat_map(|rooms| rooms.iter().copied());
+    let ancestors = Ancestors::new(named.take(MAX_ANCESTORS).collect()).unwrap_or_default();
     let query = sql::query("INSERT OR IGNORE INTO claimed_ancestors VALUES (?, ?)");
     query.bind(room.as_bytes().as_slice()).bind(ancestors.to_cbor()).execute(db).await?;
     Ok(())

@@ -26,6 +26,7 @@ pub(crate) mod own_settings;
 pub(crate) mod profiles;
 pub(crate) mod reentries;
 pub(crate) mod rejoins;
+pub(crate) mod removal_cards;
 pub(crate) mod room;
 pub(crate) mod roster_checks;
 pub(crate) mod successors;

@@ -153,13 +153,15 @@ pub(crate) fn wins(ours: &[RoomId], theirs: &[RoomId]) -> bool {
     step(ours) > step(theirs)
 }
 
-/// Returns the rooms of a group other than its current one.
+/// Returns the rooms of a group other than its current one, newest first.
 pub(crate) async fn former_rooms(
     db: &mut SqliteConnection,
     chat: &RoomId,
 ) -> Result<Vec<RoomId>, VaultError> {
-    let rows = sql::query("SELECT room FROM rooms WHERE (room = ?1 OR chat = ?1) AND current IS NOT NULL")
-        .bind(chat.as_bytes().as_slice());
+    let rows = sql::query(
+        "SELECT room FROM rooms WHERE (room = ?1 OR chat = ?1) AND current IS NOT NULL ORDER BY created DESC",
+    )
+    .bind(chat.as_bytes().as_slice());
     rows.fetch_all(db).await?.iter().map(|row| id(row, "room", RoomId::from_slice)).collect()
 }
 

@@ -11,13 +11,13 @@ use openmls::prelude::{
     ProcessedMessageContent, Sender,
 };
 use openmls_traits::OpenMlsProvider as _;
-use posthouse_spec::cbor::Octets;
+use posthouse_spec::cbor::{Cbor as _, List, Octets};
+use posthouse_spec::limits::MAX_ANCESTORS;
 use posthouse_spec::policy::Change;
-use posthouse_spec::room::{DatedRight, LeaveClaim, Membership, RoomContext};
-use posthouse_spec::{CommitHash, Epoch, Signed};
+use posthouse_spec::room::{CommitData, DatedRight, LeaveClaim, Membership, RoomContext};
+use posthouse_spec::{CommitHash, Epoch, RoomId, Signed};
 
 use super::leaf::to_bytes;
-use super::leave::departures;
 use super::room::Room;
 use super::{Keys, config};
 use crate::hash::commit_hash;
@@ -69,6 +69,8 @@ pub struct CommitContents {
     pub memberships: Option<Vec<Membership>>,
     /// The decisions that it carries out by changing the context.
     pub rights: Vec<DatedRight>,
+    /// The other rooms of the group in which this device has been, newest first. The commit names as many as fit.
+    pub former: Vec<RoomId>,
 }
 
 /// The changes as types of the MLS library.
@@ -148,7 +150,7 @@ impl Room {
             adds,
             removes: removes.into_iter().map(LeafNodeIndex::new).collect(),
             context: contents.context.as_ref().map(config::extensions).transpose()?,
-            departures: departures(words, contents.memberships.clone(), contents.rights.clone())?,
+            departures: departures(words, contents)?,
             renew: contents.renew,
         })
     }
@@ -350,4 +352,23 @@ impl Room {
         *self = Self::load(keys, &self.id)?;
         Ok(())
     }
+}
+
+/// Returns the authenticated data for a commit with these leave claims.
+fn departures(claims: Vec<Signed<LeaveClaim>>, contents: &CommitContents) -> Result<Vec<u8>, RoomError> {
+    let CommitContents { memberships, rights, former, .. } = contents;
+    if claims.is_empty() && memberships.is_none() && rights.is_empty() && former.is_empty() {
+        return Ok(Vec::new());
+    }
+    let data = CommitData {
+        claims: List::new(claims).map_err(RoomError::Departures)?,
+        memberships: memberships.clone().map(List::new).transpose().map_err(RoomError::Departures)?,
+        rights: unless_empty(rights.clone())?,
+        former: unless_empty(former.iter().copied().take(MAX_ANCESTORS).collect())?,
+    };
+    Ok(data.to_cbor())
+}
+
+fn unless_empty<T, const MAX: usize>(items: Vec<T>) -> Result<Option<List<T, MAX>>, RoomError> {
+    (!items.is_empty()).then(|| List::new(items)).transpose().map_err(RoomError::Departures)
 }

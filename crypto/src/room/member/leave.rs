@@ -1,7 +1,7 @@
 //! Leaving a room, and removing accounts that leave.
 
-use posthouse_spec::cbor::{Cbor as _, List};
-use posthouse_spec::room::{CommitData, DatedRight, LeaveClaim, Membership};
+use posthouse_spec::cbor::List;
+use posthouse_spec::room::LeaveClaim;
 use posthouse_spec::{Domain, Signed};
 
 use super::room::Room;
@@ -43,20 +43,4 @@ impl Room {
             List::new(leaves.map(|entry| entry.claim.leaf_key).collect()).map_err(RoomError::Departures)?;
         Ok(LeaveClaim { room: self.id, account, leaves, home })
     }
-}
-
-/// Returns the authenticated data for a commit with these leave claims and decisions.
-pub(super) fn departures(
-    claims: Vec<Signed<LeaveClaim>>,
-    memberships: Option<Vec<Membership>>,
-    rights: Vec<DatedRight>,
-) -> Result<Vec<u8>, RoomError> {
-    if claims.is_empty() && memberships.is_none() && rights.is_empty() {
-        return Ok(Vec::new());
-    }
-    let memberships = memberships.map(List::new).transpose().map_err(RoomError::Departures)?;
-    let rights =
-        (!rights.is_empty()).then(|| List::new(rights)).transpose().map_err(RoomError::Departures)?;
-    Ok(CommitData { claims: List::new(claims).map_err(RoomError::Departures)?, memberships, rights }
-        .to_cbor())
 }

@@ -95,6 +95,7 @@ impl Room {
             foreign: false,
             memberships: None,
             rights: Vec::new(),
+            former: Vec::new(),
         })
     }
 }

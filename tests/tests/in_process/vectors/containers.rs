@@ -5,7 +5,7 @@ use posthouse_crypto::{
     ManifestFault, SigningKey, VerifyError, follow, key_hash, lineage, manifest_hash, sha256, verify,
 };
 use posthouse_spec::account::{AliasBinding, AliasClaim, KeyClaim, LeafClaim, Login};
-use posthouse_spec::card::JoinAsk;
+use posthouse_spec::card::{JoinAsk, Removal};
 use posthouse_spec::cbor::{List, Octets, Text};
 use posthouse_spec::directory::{TeamChoice, TeamRule};
 use posthouse_spec::envelope::{ENVELOPE_VERSION, Envelope, EpochEndItem, Item, LaneClass};
@@ -122,6 +122,17 @@ pub(crate) fn good() -> Vec<Value> {
             &LeaveClaim { room, account, leaves: List::new(vec![key(LEAF).public()]).unwrap(), home: None },
         ),
         entry("signed-join-ask", PHONE, &join_ask(account)),
+        entry(
+            "signed-removal",
+            PHONE,
+            &Removal {
+                room,
+                account: AccountId::new([0xb0; 32]),
+                time: NOW,
+                sender: account,
+                device: key(PHONE).device_id(),
+            },
+        ),
         entry(
             "signed-team-choice",
             PHONE,

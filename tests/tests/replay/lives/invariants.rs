@@ -3,7 +3,7 @@
 
 use std::collections::BTreeMap;
 
-use posthouse_client::{ChangeState, MessageState, RoomState};
+use posthouse_client::{ChangeState, Conversation, MessageState, RoomState};
 
 use super::record::{Decision, PAIRS, Record, Written};
 use crate::bed::World;
@@ -25,6 +25,25 @@ pub(super) async fn check(world: &World, record: &Record) {
     }
     for (name, text) in others.iter().flat_map(|name| texts.iter().map(move |text| (*name, text))) {
         assert!(!world[name].has_anywhere(text).await, "removals: {name} reads `{text}`");
+    }
+    for name in others.iter().filter(|name| record.last_decision(name) != Some(Decision::Delete)) {
+        is_told(world, record, name).await;
+    }
+}
+
+/// Somebody who was removed learns of it, at the latest when they write.
+async fn is_told(world: &World, record: &Record, name: &str) {
+    let (device, text) = (&world[name], "anybody there?");
+    let chat = Conversation::Room(device.id_of(&record.group).await);
+    if device.client.send_texts(&chat, &[text]).await.is_ok() {
+        let fault = async || {
+            let is_sent =
+                device.find(&chat, text).await.is_some_and(|sent| sent.state == MessageState::Accepted);
+            (is_sent && device.state(&record.group).await == Some(RoomState::Active))
+                .then(|| format!("removals: {name} writes unheard, and is not told"))
+        };
+        world.wait(5).await;
+        world.until_no_fault(fault).await;
     }
 }
 

@@ -1,0 +1,181 @@
+//! People who stay behind in a former room. Removed people are told, because they would go on writing there unheard, and members who do
+//! not follow are shown.
+
+use posthouse_crypto::verify;
+use posthouse_spec::card::{Card, Removal};
+use posthouse_spec::content::Unread;
+use posthouse_spec::room::{Membership, MembershipState};
+use posthouse_spec::{AccountId, Millis, PublicKey, Signed};
+
+use super::rules;
+use crate::error::ClientError;
+use crate::model::moving::ChatNotice;
+use crate::model::room::RoomEvent;
+use crate::model::room_summary::RoomState;
+use crate::rooms::client_tx::ClientTx;
+use crate::rooms::{closed, devices, moved_accounts, owners, room_events};
+use crate::vault::messages::order::EventTime;
+use crate::vault::messages::system_messages;
+use crate::vault::people::deleted_accounts;
+use crate::vault::rooms::room::RoomRow;
+use crate::vault::rooms::{members, memberships, removal_cards, room, roster_checks, successors};
+
+/// Tells the other rooms of a group of a removal, because the person and others may still write there. The remover does this, and so
+/// does the founder of a rival that has lost, which the remover may never have joined.
+pub(super) async fn tell_former_rooms(
+    tx: &mut ClientTx<'_>,
+    room: &RoomRow,
+    membership: &Membership,
+    source: Option<&AccountId>,
+) -> Result<(), ClientError> {
+    if membership.state != MembershipState::Removed {
+        return Ok(());
+    }
+    let ancestors = successors::ancestors(tx.vault.db()?, &room.current).await?;
+    for former in successors::former_rooms(tx.vault.db()?, &room.chat).await? {
+        let db = tx.vault.db()?;
+        if let Some(former) = room::by_id(db, &former).await?
+            && (source == Some(&tx.owner.account.id())
+                || former.first_epoch.0 == 0 && !ancestors.contains(&former.room))
+            && members::find(db, &former.room, &membership.account).await?.is_some()
+        {
+            if !roster_checks::is_intact(db, &former).await? {
+                send_card(tx, &former, &membership.account, None).await?;
+                continue;
+            }
+            let removed = Unread { removed: Some(membership.account), ..Unread::default() };
+            tx.tell_as_of(&former.room, &removed, membership.time).await?;
+        }
+    }
+    Ok(())
+}
+
+/// Sends a card to somebody who is still in `room`, if they were removed and this account's word for that counts. `as_of` replaces the
+/// time of the removal, for a room to which they may have been invited by somebody who had missed it.
+pub(crate) async fn send_card(
+    tx: &mut ClientTx<'_>,
+    room: &RoomRow,
+    account: &AccountId,
+    as_of: Option<Millis>,
+) -> Result<(), ClientError> {
+    let (db, sender, key) = (tx.vault.db()?, tx.owner.account.id(), &tx.owner.device);
+    let Membership { account, state, time } = memberships::of(db, &room.chat, account).await?.membership;
+    if state == MembershipState::Removed
+        && owners::decided_context(db, &room.current)
+            .await?
+            .is_some_and(|context| rules::may_remove(&context, &sender, &account))
+        && deleted_accounts::find(db, &account).await?.is_none()
+        && let Some(chain) = tx.account_of(&account).await?
+        && removal_cards::put_if_due(tx.vault.db()?, &room.room, &account, tx.now).await?
+    {
+        let removal = Removal {
+            room: room.room,
+            account,
+            time: as_of.unwrap_or(time),
+            sender,
+            device: key.device_id(),
+        };
+        moved_accounts::queue_card(tx.vault.db()?, &chain, chain.home(), &Card::Removal(key.sign(&removal)))
+            .await?;
+        tx.work = true;
+    }
+    Ok(())
+}
+
+/// Sends the cards for a room again, because somebody still writes there. After a loss of commits, this device cannot read who it is.
+pub(crate) async fn repeat_cards(tx: &mut ClientTx<'_>, room: &RoomRow) -> Result<(), ClientError> {
+    for account in removal_cards::recipients(tx.vault.db()?, &room.room).await? {
+        send_card(tx, room, &account, None).await?;
+    }
+    Ok(())
+}
+
+/// Closes the room that a card names, unless this device has entered it after the removal.
+pub(crate) async fn take_card(
+    tx: &mut ClientTx<'_>,
+    signed: &Signed<Removal>,
+    received: Millis,
+) -> Result<(), ClientError> {
+    let Ok(Removal { room, account, time, sender, device }) = signed.peek() else { return Ok(()) };
+    let (db, own) = (tx.vault.db()?, tx.owner.account.id());
+    let is_open = |room: &RoomRow| room.is_group() && !room.is_over();
+    if account == own
+        && sender != own
+        && verify(signed, &PublicKey::from(device)).is_ok()
+        && let Some(mut room) = room::by_id(db, &room).await?.filter(is_open)
+        && memberships::of(db, &room.chat, &own).await?.membership.time <= time.min(received)
+        && memberships::belongs(db, &room, &sender).await?
+        && owners::decided_context(db, &room.current)
+            .await?
+            .is_some_and(|context| rules::may_remove(&context, &sender, &own))
+        && devices::is_active(tx, &sender, &device).await?
+    {
+        if room.is_current() {
+            close_on_word_of(tx, &mut room, &sender).await?;
+        } else if let Some(mut current) = own_successor(tx, &room).await?
+            && is_alone(tx, &current)
+        {
+            close_on_word_of(tx, &mut current, &sender).await?;
+        }
+    }
+    Ok(())
+}
+
+async fn close_on_word_of(
+    tx: &mut ClientTx<'_>,
+    room: &mut RoomRow,
+    sender: &AccountId,
+) -> Result<(), ClientError> {
+    let reason = format!("{} says that you were removed from the room", room_events::name(tx, sender).await?);
+    closed::close(tx, room, RoomState::Removed, &reason).await?;
+    let removed = RoomEvent::Removed { by: None, accounts: vec![tx.owner.account.id()] };
+    room_events::put(tx, &room.room, None, &removed, EventTime::Decided(None)).await
+}
+
+/// Handles this account's removal from a former room. If no other member has entered the current one, none will, so it is closed too.
+pub(crate) async fn close_unfollowed(
+    tx: &mut ClientTx<'_>,
+    former: &RoomRow,
+    by: AccountId,
+) -> Result<(), ClientError> {
+    let own = tx.owner.account.id();
+    let Some(mut current) = own_successor(tx, former).await?.filter(|_| by != own) else { return Ok(()) };
+    let context = owners::decided_context(tx.vault.db()?, &current.room).await?;
+    if !context.is_some_and(|context| rules::may_remove(&context, &by, &own)) {
+        // This device can no longer read what those who stay behind say about the move.
+        show_unfollowed(tx, &current, by).await?;
+    } else if is_alone(tx, &current) {
+        closed::close_removed(tx, &mut current, by, EventTime::Decided(None)).await?;
+    }
+    Ok(())
+}
+
+/// Says in the chat that a member stays behind, once for each move.
+pub(super) async fn show_unfollowed(
+    tx: &mut ClientTx<'_>,
+    room: &RoomRow,
+    account: AccountId,
+) -> Result<(), ClientError> {
+    let (db, notice) = (tx.vault.db()?, ChatNotice::NotFollowed { account });
+    let moved = room::created(db, &room.current).await?;
+    let (moved, db) = (tx.relay_time(moved), tx.vault.db()?);
+    if memberships::belongs(db, room, &account).await?
+        && !system_messages::has_notice(db, &room.chat, &notice, moved).await?
+    {
+        room_events::put_notice(tx, &room.current, notice).await?;
+    }
+    Ok(())
+}
+
+/// Returns the current room of a former room's group, if this device has founded it.
+async fn own_successor(tx: &mut ClientTx<'_>, former: &RoomRow) -> Result<Option<RoomRow>, ClientError> {
+    let current = room::by_id(tx.vault.db()?, &former.current).await?;
+    Ok(current.filter(|current| !former.is_current() && current.is_in_use() && current.first_epoch.0 == 0))
+}
+
+fn is_alone(tx: &mut ClientTx<'_>, room: &RoomRow) -> bool {
+    let own = tx.owner.account.id();
+    tx.vault.room(&room.room).is_ok_and(|(state, _)| {
+        state.members().iter().all(|leaf| leaf.member.account == own || !state.has_acted(leaf.member.leaf))
+    })
+}
