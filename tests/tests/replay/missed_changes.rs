@@ -1,6 +1,6 @@
 //! Changes of roles, bans and rules that a successor lacks, while their author is away.
 
-use posthouse_client::{Conversation, OldDevices, RoomChange, RoomEvent};
+use posthouse_client::{Conversation, OldDevices, RoomChange, RoomEvent, RoomState};
 use posthouse_spec::RoomId;
 use posthouse_spec::room::Role;
 
@@ -769,5 +769,29 @@ fn the_members_see_who_has_declined_a_move() {
         world["adam"].client.decline_room_move(&group).await.expect("he is asked");
         world.wait(10).await;
         assert_eq!(world["bob"].count_lines(&chat, "adam@b.localhost has not followed").await, 1);
+    });
+}
+
+#[test]
+fn a_removed_person_who_writes_in_a_losing_successor_without_admins_is_told_by_its_founder() {
+    story(async |world| {
+        world.add_people("olga@a adam@b bob@b dave@c").await;
+        let group = world.group("olga", "adam bob dave").await;
+        world.change("olga", &group, "admin", "adam").await;
+        world.offline("adam").await;
+        world.relay("a").kill().await;
+        world.change("adam", &group, "ban", "dave").await;
+        for name in ["bob", "adam"] {
+            world.move_group(name, &group).await;
+        }
+        world.wait(20).await;
+        world.online("adam").await;
+        world.relay("a").start().await;
+        world.wait(60).await;
+        world.joins("dave", &group).await;
+        world.say("dave", &Conversation::Room(group), "anybody there?").await;
+        world
+            .until("dave is told", async || world["dave"].state(&group).await == Some(RoomState::Removed))
+            .await;
     });
 }

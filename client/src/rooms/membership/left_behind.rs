@@ -4,7 +4,7 @@
 use posthouse_crypto::verify;
 use posthouse_spec::card::{Card, Removal};
 use posthouse_spec::content::Unread;
-use posthouse_spec::room::{Membership, MembershipState};
+use posthouse_spec::room::{Membership, MembershipState, Role};
 use posthouse_spec::{AccountId, Millis, PublicKey, Signed};
 
 use super::rules;
@@ -60,10 +60,11 @@ pub(crate) async fn send_card(
 ) -> Result<(), ClientError> {
     let (db, sender, key) = (tx.vault.db()?, tx.owner.account.id(), &tx.owner.device);
     let Membership { account, state, time } = memberships::of(db, &room.chat, account).await?.membership;
+    let has_founded = !room.is_current() && room.first_epoch.0 == 0;
     if state == MembershipState::Removed
         && owners::decided_context(db, &room.current)
             .await?
-            .is_some_and(|context| rules::may_remove(&context, &sender, &account))
+            .is_some_and(|context| has_founded || rules::may_remove(&context, &sender, &account))
         && deleted_accounts::find(db, &account).await?.is_none()
         && let Some(chain) = tx.account_of(&account).await?
         && removal_cards::put_if_due(tx.vault.db()?, &room.room, &account, tx.now).await?
@@ -105,9 +106,7 @@ pub(crate) async fn take_card(
         && let Some(mut room) = room::by_id(db, &room).await?.filter(is_open)
         && memberships::of(db, &room.chat, &own).await?.membership.time <= time.min(received)
         && memberships::belongs(db, &room, &sender).await?
-        && owners::decided_context(db, &room.current)
-            .await?
-            .is_some_and(|context| rules::may_remove(&context, &sender, &own))
+        && is_believed(tx, &room, &sender).await?
         && devices::is_active(tx, &sender, &device).await?
     {
         if room.is_current() {
@@ -119,6 +118,25 @@ pub(crate) async fn take_card(
         }
     }
     Ok(())
+}
+
+/// Checks whether a member's word for this account's removal counts. In a successor that no admin has entered, only the founder can tell.
+async fn is_believed(tx: &mut ClientTx<'_>, room: &RoomRow, sender: &AccountId) -> Result<bool, ClientError> {
+    let (db, own) = (tx.vault.db()?, tx.owner.account.id());
+    let Some(context) = owners::decided_context(db, &room.current).await? else { return Ok(false) };
+    let is_successor = room.is_current() && successors::has_moved(db, &room.room).await?;
+    Ok(rules::may_remove(&context, sender, &own)
+        || is_successor
+            && context.role(&own) == Role::Member
+            && tx.vault.room(&room.room).is_ok_and(|(state, _)| {
+                let leaves: Vec<_> = state.members().into_iter().map(|leaf| leaf.member).collect();
+                leaves.first().is_some_and(|founder| founder.account == *sender)
+                    && leaves.iter().all(|leaf| {
+                        leaf.account == *sender
+                            || context.role(&leaf.account) == Role::Member
+                            || !state.has_acted(leaf.leaf)
+                    })
+            }))
 }
 
 async fn close_on_word_of(
