@@ -3243,6 +3243,12 @@ export type ChatNotice =
       /** The member. */
       account: AccountId;
     }
+  /** Members have given no sign since the group moved. They are offline, or have not agreed to follow. */
+  | {
+      notice: 'not-arrived';
+      /** Their addresses. */
+      aliases: Alias[];
+    }
   /** A notice of a newer version. */
   | {
       notice: 'unknown';

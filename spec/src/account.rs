@@ -217,7 +217,7 @@ record! {
         2 => room: RoomId,
         /// The rooms from which the successor descends, newest first. The invited device may have missed some.
         -1 => ancestors: Option<List<RoomId, MAX_ANCESTORS>>,
-        /// The ancestors before those, which the inviter knows only from their own invitation. No device follows because of them.
+        /// The ancestors in which the inviter has not been: skipped ones, and those before `ancestors`. No device follows because of them.
         -2 => hearsay: Option<List<RoomId, MAX_ANCESTORS>>,
     }
 }

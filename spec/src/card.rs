@@ -91,7 +91,7 @@ record! {
         1 => room: RoomId,
         /// The removed account.
         2 => account: AccountId,
-        /// A time at which the account was out. A device that has entered the group since ignores the news.
+        /// A time at which the account was out. A device that has seen a later addition ignores the news.
         3 => time: Millis,
         /// The member who tells of it. This need not be the member who has decided.
         4 => sender: AccountId,

@@ -243,7 +243,7 @@ async fn takeover(
     room: RoomId,
 ) -> Result<Option<(RoomId, Succession)>, VaultError> {
     let mut founder = None;
-    for room in [vec![room], successors::ancestors(db, &room).await?].concat() {
+    for room in [vec![room], successors::followed_from(db, &room).await?].concat() {
         match successors::find(db, &room).await? {
             Some(step) if *founder.get_or_insert(step.founder) != step.founder => break,
             Some(step) if step.role < Role::Owner => return Ok(Some((room, step))),

@@ -194,9 +194,26 @@ pub enum ChatNotice {
         /// The member.
         account: AccountId,
     },
+    /// Members have given no sign since the group moved. They are offline, or have not agreed to follow.
+    NotArrived {
+        /// Their addresses.
+        aliases: Vec<Alias>,
+    },
     /// A notice of a newer version.
     #[serde(other)]
     Unknown,
+}
+
+/// Maximum number of people whom one line names.
+const MAX_NAMED: usize = 10;
+
+fn not_arrived_line(aliases: &[Alias]) -> String {
+    let named = aliases.iter().take(MAX_NAMED).map(Alias::to_string).collect::<Vec<_>>().join(", ");
+    let who = match aliases.len().saturating_sub(MAX_NAMED) {
+        0 => named,
+        more => format!("{named} and {more} more"),
+    };
+    format!("no sign of {who} since this group moved; they get new messages once they have followed")
 }
 
 impl ChatNotice {
@@ -220,7 +237,11 @@ impl ChatNotice {
             | Self::Inherited { account }
             | Self::NotInUse { account, .. }
             | Self::Forked { account, .. } => Some(*account),
-            Self::AccountMoved { .. } | Self::AddressTwice { .. } | Self::Ownerless | Self::Unknown => None,
+            Self::AccountMoved { .. }
+            | Self::AddressTwice { .. }
+            | Self::NotArrived { .. }
+            | Self::Ownerless
+            | Self::Unknown => None,
         }
     }
 
@@ -242,6 +263,7 @@ impl ChatNotice {
             Self::NotFollowed { .. } => {
                 format!("{who} has not followed the move of this group, and does not get its new messages")
             }
+            Self::NotArrived { aliases } => not_arrived_line(aliases),
             Self::NeedsAdmin { .. } => {
                 format!("{who} has moved, and waits for an admin to add the new address")
             }

@@ -28,7 +28,7 @@ use crate::vault::people::contacts::Relationship;
 use crate::vault::people::suspensions;
 use crate::vault::people::{contacts, wanted_chains};
 use crate::vault::rooms::room::RoomRow;
-use crate::vault::rooms::{changes, contexts, memberships, room};
+use crate::vault::rooms::{changes, contexts, expected_arrivals, memberships, room};
 
 /// Opened messages of one room that wait for a chain, items.
 const MAX_UNATTRIBUTED: u64 = 1_000;
@@ -122,6 +122,9 @@ async fn store(tx: &mut ClientTx<'_>, room: &mut RoomRow, message: &Unattributed
             membership::left_behind::send_card(tx, room, sender, Some(message.received)).await?;
         }
         return Ok(());
+    }
+    if room.chat != room.room {
+        expected_arrivals::remove(tx.vault.db()?, &room.room, sender).await?;
     }
     let content = match MimiContent::from_cbor(&message.content) {
         Ok(content) => content,

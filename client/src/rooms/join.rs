@@ -36,7 +36,8 @@ use crate::vault::rooms::room::RoomRow;
 use crate::vault::rooms::roster_checks;
 use crate::vault::rooms::successors;
 use crate::vault::rooms::{
-    awaited_members, claimed_ancestors, direct_rooms, foreign_devices, joins, members, own_commits, room,
+    admissions, awaited_members, claimed_ancestors, direct_rooms, foreign_devices, joins, members,
+    own_commits, room,
 };
 
 /// Age up to which an invitation is taken to be followed by all later commits, milliseconds.
@@ -114,13 +115,7 @@ pub(crate) async fn join(
     requests::remove(tx.vault.db()?, &request.room).await?;
     let mut room = enter_chat(tx, room, before.as_ref(), &known_as, &members).await?;
     if room.is_group() {
-        membership::apply::entered(tx, &room.chat, order::believed(decision.time, welcome.received)).await?;
-    }
-    if room.is_group()
-        && let Some(continues) = welcome.claim.peek().ok().and_then(|claim| claim.continues)
-        && continues.room == room.room
-    {
-        claimed_ancestors::put(tx.vault.db()?, &continues).await?;
+        record_entry(tx, &room, welcome, decision, was_member).await?;
     }
     // What was sent to a device that the account has lost is for this one now.
     let is_only_device = members
@@ -166,6 +161,30 @@ pub(crate) async fn join(
         report_dropped(tx, &room, request).await?;
     }
     emit_room_changed(tx, &room).await
+}
+
+/// Stores when this device has entered a room of a group, and which ancestors the invitation names.
+async fn record_entry(
+    tx: &mut ClientTx<'_>,
+    room: &RoomRow,
+    welcome: &WelcomeDelivery,
+    decision: &Decision,
+    was_member: bool,
+) -> Result<(), ClientError> {
+    let time = order::believed(decision.time, welcome.received);
+    membership::apply::entered(tx, &room.chat, time).await?;
+    let (own, (state, _)) = (tx.owner.account.id(), tx.vault.room(&room.room)?);
+    let is_further_device =
+        state.members().iter().any(|leaf| leaf.member.account == own && state.has_acted(leaf.member.leaf));
+    if !was_member && !is_further_device {
+        admissions::put(tx.vault.db()?, &room.room, time, tx.now).await?;
+    }
+    if let Some(continues) = welcome.claim.peek().ok().and_then(|claim| claim.continues)
+        && continues.room == room.room
+    {
+        claimed_ancestors::put(tx.vault.db()?, &continues).await?;
+    }
+    Ok(())
 }
 
 /// Stores the members of a joined room, and makes it a part of its chat. `before` is what was known of it, and

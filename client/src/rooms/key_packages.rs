@@ -215,17 +215,18 @@ async fn continues(
     account: &AccountId,
 ) -> Result<Option<Continues>, VaultError> {
     let Some(room) = room else { return Ok(None) };
-    // The claim backs the room as a successor of its `ancestors`, so these must be rooms from which this account has followed.
-    let followed = successors::ancestors(db, room).await?;
-    let mut ancestors = successors::descent(db, room).await?;
-    let hearsay = ancestors.split_off(ancestors.iter().take_while(|room| followed.contains(room)).count());
+    let chat = room::chat_id(db, room).await?;
+    let recorded = successors::ancestors(db, room).await?;
+    let mut hearsay = successors::descent(db, room).await?;
+    let ancestors: Vec<_> = hearsay.iter().copied().take_while(|room| recorded.contains(room)).collect();
+    // The claim backs the room as a successor of all ancestors that are not hearsay.
+    let entered =
+        [successors::followed_from(db, room).await?, successors::former_rooms(db, &chat).await?].concat();
+    hearsay.retain(|room| !(ancestors.contains(room) && entered.contains(room)));
     let previous = match successors::find(db, room).await? {
-        Some(succession) => {
-            let chat = room::chat_id(db, room).await?;
-            awaited_members::find(db, &chat, account)
-                .await?
-                .map_or(succession.previous, |awaited| awaited.room)
-        }
+        Some(succession) => awaited_members::find(db, &chat, account)
+            .await?
+            .map_or(succession.previous, |awaited| awaited.room),
         None if hearsay.is_empty() => return Ok(None),
         None => *room,
     };

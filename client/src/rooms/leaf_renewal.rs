@@ -30,6 +30,11 @@ pub(super) async fn postpone(tx: &mut ClientTx<'_>, room: &RoomId) -> Result<(),
     Ok(leaf_renewals::put(tx.vault.db()?, room, due).await?)
 }
 
+/// Returns the time within which a device that is online renews its leaf, milliseconds.
+pub(super) fn longest_delay(leaves: usize) -> u64 {
+    renewal_delay(leaves as u64, u16::MAX)
+}
+
 fn renewal_delay(leaves: u64, chance: u16) -> u64 {
     FIRST_MS + leaves * leaves * FOR_EACH_PAIR_MS * u64::from(chance) / u64::from(u16::MAX)
 }

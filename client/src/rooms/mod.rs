@@ -57,7 +57,7 @@ pub(crate) mod prepare_change;
 pub(crate) mod profile;
 pub(crate) mod readmission;
 pub(crate) mod rejoin;
-mod rights;
+pub(crate) mod rights;
 pub(crate) mod roles;
 pub(crate) mod room_events;
 pub(crate) mod shared_links;

@@ -311,22 +311,6 @@ pub(crate) async fn is_owner_in(tx: &mut ClientTx<'_>, request: &RequestRow) -> 
     Ok(invited_room(tx, request).await?.is_some_and(|room| room.context().role(&own) == Role::Owner))
 }
 
-/// Checks whether the room of an invitation has none of the group's owners as an owner, although they are not gone. No client ends such a
-/// split by itself.
-pub(crate) async fn is_disputed(
-    tx: &mut ClientTx<'_>,
-    request: &RequestRow,
-    current: &RoomRow,
-) -> Result<bool, ClientError> {
-    let (Some(theirs), Some(ours)) =
-        (invited_room(tx, request).await?, owners::decided_context(tx.vault.db()?, &current.room).await?)
-    else {
-        return Ok(false);
-    };
-    Ok(ours.owners.iter().all(|owner| theirs.context().role(owner) < Role::Owner)
-        && !owners::are_gone(tx.vault.db()?, current).await?)
-}
-
 /// Tells the members who have followed a successor that this account has not. They still read the former room.
 pub(crate) async fn tell_unfollowed(
     tx: &mut ClientTx<'_>,

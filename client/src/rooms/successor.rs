@@ -161,14 +161,15 @@ async fn switch(tx: &mut ClientTx<'_>, from: &RoomRow, to: &RoomRow) -> Result<(
         membership::apply::left(tx, to, &leaving.account, leaving.time).await?;
     }
     changes::move_open(tx.vault.db()?, &from.room, &to.room).await?;
-    if roster_checks::find_suspect(tx.vault.db()?, &from.room).await?.is_some() {
-        deferred::clear(tx.vault.db()?, &from.room).await?;
-    }
     let context = contexts::newest(tx.vault.db()?, &to.room).await?;
     let is_inherited = !has_lost
         && context.as_ref().is_some_and(|context| context.owners.len() == 1)
         && owners::are_gone(tx.vault.db()?, from).await?;
     lift_lost_removals(tx, from, to).await?;
+    if roster_checks::find_suspect(tx.vault.db()?, &from.room).await?.is_some() {
+        deferred::clear(tx.vault.db()?, &from.room).await?;
+        membership::left_behind::send_cards(tx, &RoomRow { current: to.room, ..from.clone() }).await?;
+    }
     memberships::set_may_return(tx.vault.db()?, &to.chat, None, true).await?;
     note_newcomers(tx, from, to).await?;
     let awaited = awaited_members::all(tx.vault.db()?, &to.chat).await?;
@@ -207,6 +208,9 @@ async fn switch(tx: &mut ClientTx<'_>, from: &RoomRow, to: &RoomRow) -> Result<(
     // The founder has not made the changes since the backup, and a merged chat has the lines of both rooms.
     if !is_outdated && !is_merged {
         after_commit::report_differences(tx, from, to, by, &awaited).await?;
+        if !is_withdrawn {
+            membership::arrivals::expect_invited(tx, from, to, &awaited).await?;
+        }
     }
     membership::apply::enforce(tx, to).await?;
     for change in changes::in_state(tx.vault.db()?, &to.room, ChangeState::Waiting).await? {
@@ -251,6 +255,10 @@ async fn lift_lost_removals(tx: &mut ClientTx<'_>, from: &RoomRow, to: &RoomRow)
     let Some(decided) = owners::decided_context(db, &to.room).await? else { return Ok(()) };
     let winners = [vec![to.room], successors::ancestors(db, &to.room).await?].concat();
     for room in [vec![from.room], successors::ancestors(db, &from.room).await?].concat() {
+        // A founder can name any room as skipped.
+        if room::by_id(db, &room).await?.is_some_and(|known| ![from.chat, to.chat].contains(&known.chat)) {
+            continue;
+        }
         let lost = successors::find(db, &room).await?.filter(|_| !winners.contains(&room));
         let Some(lost) = lost.filter(|lost| lost.role < Role::Owner) else { continue };
         for MembershipRow { membership, source, .. } in memberships::all(db, &to.chat).await? {

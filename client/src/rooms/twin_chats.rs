@@ -35,14 +35,8 @@ pub(super) async fn merge(
         let theirs = [vec![*id], successors::descent(db, id).await?].concat();
         let distance = ours.iter().position(|ancestor| ancestor == id);
         let skipped: Vec<_> = ours.iter().take(distance.unwrap_or(0)).skip(1).copied().collect();
-        // This account's invitations will name the skipped rooms, and so back the winner as their successor.
-        let mut names_other_group = false;
-        for skipped in &skipped {
-            names_other_group |= room::by_id(db, skipped).await?.is_some_and(|known| known.chat != twin.chat);
-        }
         // Without this check, an admin of two unrelated groups could merge them.
         if successors::wins(&ours, &theirs)
-            && !names_other_group
             && let Some(first) = room::by_id(db, &first).await?
             && is_backed(tx, &twin, room, &by).await?
         {

@@ -184,19 +184,25 @@ async fn is_followed(db: &mut SqliteConnection, room: &RoomId) -> Result<bool, V
     Ok(room::by_id(db, &succession.previous).await?.is_some())
 }
 
-/// Returns the newest room before a successor that this device has been in, or else one to which it is invited.
+/// Returns the newest room before a successor that this device has been in, or else one to which it is invited. Hearsay
+/// counts only in a group for which the inviter vouches with another room, because it may name any group.
 pub(super) async fn previous_room(
     db: &mut SqliteConnection,
     continues: &Continues,
 ) -> Result<Option<RoomId>, VaultError> {
     let named = continues.ancestors.iter().flat_map(|all| all.iter()).chain([&continues.previous]);
     let named: Vec<RoomId> = named.copied().filter(|room| *room != continues.room).collect();
-    let mut invited = None;
+    let (mut known, mut invited) = (Vec::new(), None);
     for room in named {
-        if room::by_id(db, &room).await?.is_some() {
-            return Ok(Some(room));
+        let is_vouched = !continues.hearsay.as_ref().is_some_and(|hearsay| hearsay.contains(&room));
+        if let Some(row) = room::by_id(db, &room).await? {
+            known.push((room, row.chat));
+            if is_vouched {
+                return Ok(known.into_iter().find(|(_, chat)| *chat == row.chat).map(|(room, _)| room));
+            }
+        } else if is_vouched {
+            invited = invited.or(requests::by_room(db, &room).await?.map(|_| room));
         }
-        invited = invited.or(requests::by_room(db, &room).await?.map(|_| room));
     }
     Ok(invited)
 }

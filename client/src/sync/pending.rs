@@ -15,7 +15,7 @@ use crate::model::event::Event;
 use crate::model::room_summary::RoomState;
 use crate::rooms::client_tx::ClientTx;
 use crate::rooms::direct_room::DirectRoomOutcome;
-use crate::rooms::{decrypt, desync, direct_room};
+use crate::rooms::{decrypt, direct_room};
 use crate::vault::delivery::outbox;
 use crate::vault::files::uploads;
 use crate::vault::messages::{deferred, message};
@@ -36,12 +36,7 @@ pub(super) async fn drain_room(context: &Context, emitter: &Emitter, id: RoomId)
     // Read again, because the connection may have changed the room meanwhile.
     if let Some(mut room) = room::by_id(tx.vault.db()?, &id).await? {
         let waited = deferred::load(tx.vault.db()?, &id).await?.items;
-        match decrypt::drain(&mut tx, &mut room).await {
-            Err(ClientError::Room { doing, why }) => {
-                desync::mark_desynced(&mut tx, &mut room, &format!("could not {doing}: {why}")).await?;
-            }
-            drained => drained?,
-        }
+        decrypt::drain_or_rejoin(&mut tx, &mut room).await?;
         // Items that still wait need no new pass.
         tx.work &= deferred::load(tx.vault.db()?, &id).await?.items < waited;
         if room.state == RoomState::Active

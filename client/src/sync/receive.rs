@@ -194,11 +194,10 @@ async fn into_room(tx: &mut ClientTx<'_>, room: &mut RoomRow, item: &Delivery) -
     }
     // The item may be of another branch of the room. If it is, its author repeats it in the successor.
     if roster_checks::find_suspect(tx.vault.db()?, &room.room).await?.is_some() {
-        return if room.is_current() {
-            tx.defer(&room.room, item).await.map(drop)
-        } else {
-            left_behind::repeat_cards(tx, room).await
-        };
+        if room.is_current() {
+            tx.defer(&room.room, item).await?;
+        }
+        return left_behind::send_cards(tx, room).await;
     }
     // A room that lost its state still decrypts what it can.
     if desync::ignores(tx, room, item).await? {

@@ -239,9 +239,8 @@ pub(super) async fn examine(
         return Ok(());
     };
     if let Some(answer) = answer.as_ref().filter(|answer| answer.kept.is_some() && suspect.kept.is_none()) {
-        for member in &answer.members {
-            membership::left_behind::send_card(&mut tx, &room, &member.account, None).await?;
-        }
+        let roster: Vec<_> = answer.members.iter().map(|member| member.account).collect();
+        membership::left_behind::note_lost_removals(&mut tx, &room, &roster).await?;
     }
     match answer
         .and_then(|answer| Some((answer.kept?, answer.known)))

@@ -77,12 +77,6 @@ pub(super) async fn admit(
                 if offers::is_owner_in(&mut tx, request).await? {
                     readmission::plan_counter_move(&mut tx, &chat).await?;
                 }
-                if let Some(current) = room::current(tx.vault.db()?, &chat).await?
-                    && offers::is_disputed(&mut tx, request, &current).await?
-                {
-                    offers::tell_unfollowed(&mut tx, &current, request.room).await?;
-                    context.signals.want_work();
-                }
             }
         }
         Verdict::Lost => offers::refuse(&mut tx, &request.room).await?,

@@ -26,12 +26,12 @@ use crate::error::ClientError;
 use crate::identity::{first_contact, verification};
 use crate::model::event::{Event, Notice};
 use crate::rooms::client_tx::ClientTx;
-use crate::rooms::{account_changes, lost_messages};
+use crate::rooms::{account_changes, lost_messages, membership};
 use crate::vault::account::own_move::MoveStage;
 use crate::vault::account::{former_homes, own_move};
 use crate::vault::delivery::{missing, sent_counts};
 use crate::vault::people::account_news;
-use crate::vault::rooms::{reentries, roster_checks};
+use crate::vault::rooms::{expected_arrivals, reentries, roster_checks};
 
 /// Timeout for the manifest of another domain in a continuous sync.
 const COMPARE_TIMEOUT: Duration = Duration::from_secs(8);
@@ -248,8 +248,8 @@ impl Worker<'_> {
         Ok((retry, waits.into_iter().flatten().min()))
     }
 
-    /// Follows news about accounts, and queues markers and requests for lost messages. Returns the time of the next request. This needs
-    /// no relay, so it is also done before the requests that may wait for a dead one.
+    /// Follows news about accounts, queues markers and requests for lost messages, and names members who have not arrived. Returns when
+    /// more is due. This needs no relay, so it is also done before the requests that may wait for a dead one.
     async fn repair(&self) -> Result<Option<Millis>, ClientError> {
         let context = self.context;
         let mut reader = context.vault.read().await?;
@@ -261,7 +261,9 @@ impl Worker<'_> {
         }
         // The mailbox may still contain what seems to be lost.
         let is_caught_up = context.signals.is_caught_up();
-        let next = missing::unasked(db).await?.into_iter().map(|(_, due)| due).min().filter(|_| is_caught_up);
+        let gaps = missing::unasked(db).await?.into_iter().map(|(_, due)| due).min();
+        let arrivals = expected_arrivals::rooms(db).await?.into_iter().map(|(_, due)| due).min();
+        let next = gaps.into_iter().chain(arrivals).min().filter(|_| is_caught_up);
         let has_due = is_caught_up
             && (next.is_some_and(|next| next <= clock::now())
                 || !sent_counts::wanted_markers(db).await?.is_empty());
@@ -273,6 +275,7 @@ impl Worker<'_> {
         account_changes::follow_news(&mut tx).await?;
         if has_due {
             lost_messages::send_due(&mut tx).await?;
+            membership::arrivals::show_overdue(&mut tx).await?;
         }
         let (events, work) = tx.commit().await?;
         if work {

@@ -28,6 +28,7 @@ mod message_actions;
 mod message_order;
 mod receiving;
 mod rejoin;
+mod removal_cards;
 mod returning_devices;
 mod revoked_devices;
 mod roles;

@@ -1,25 +1,27 @@
 //! Removals outlast the successors of a group, and only its members' consent moves it.
 
-use posthouse_spec::RoomId;
 use posthouse_spec::account::Continues;
-use posthouse_spec::card::Removal;
 use posthouse_spec::cbor::List;
 use posthouse_spec::client::Delivery;
+use posthouse_spec::content::Unread;
 use posthouse_spec::room::Role;
+use posthouse_spec::{Millis, RoomId};
 
-use super::group_helpers::{change, events, group, member, says, state};
+use super::group_helpers::{change, events, group, member, says};
 use super::hub::Hub;
 use super::world::{Person, World};
+use crate::model::right::Right;
 use crate::model::room::RoomEvent;
 use crate::rooms::client_tx::ClientTx;
 use crate::rooms::lost_messages;
-use crate::rooms::membership::left_behind;
-use crate::vault::rooms::{cards, changes, claimed_ancestors, room, successors};
-use crate::{RoomChange, RoomState, clock};
+use crate::rooms::membership::arrivals;
+use crate::rooms::rights;
+use crate::vault::rooms::{changes, claimed_ancestors, decided_rights, room, roster_checks, successors};
+use crate::{ChangeState, RoomChange, Who, clock};
 
 /// Returns a group of Alice, in which Bob is an admin. Carol and Dave are members.
-async fn four(hub: &Hub) -> ([Person; 4], RoomId) {
-    let person = |name| hub.person(name, 3);
+pub(super) async fn four(hub: &Hub) -> ([Person; 4], RoomId) {
+    let person = |name| hub.person(name, 4);
     let people = [person("alice").await, person("bob").await, person("carol").await, person("dave").await];
     let room = group(hub, &people.each_ref()).await;
     change(&people[0], &room, RoomChange::Role { member: member(&people[1]), role: Role::Admin }).await;
@@ -302,42 +304,111 @@ async fn an_owner_does_not_back_a_successor_by_passing_on_what_her_invitation_ha
     assert_eq!(carol.client.members(&other).await.expect("she has joined").len(), 2);
 }
 
+/// Records that the current room of a group has skipped a room, as its founder could claim. Returns the current room.
+async fn claim_skipped(person: &Person, group: RoomId, skipped: RoomId) -> RoomId {
+    let mut tx = person.context().vault.begin().await.expect("the vault");
+    let db = tx.db().expect("the vault");
+    let current = room::current_id(db, &group).await.expect("the vault");
+    let mut succession = successors::find(db, &current).await.expect("the vault").expect("its record");
+    succession.skipped = vec![skipped];
+    successors::put(db, &current, &succession, Some(clock::now())).await.expect("stored");
+    tx.commit().await.expect("the vault");
+    current
+}
+
 #[tokio::test]
-async fn only_an_admins_own_card_about_this_account_closes_a_group() {
+async fn going_back_from_a_move_does_not_undo_the_move_of_a_group_that_it_claims_to_have_skipped() {
     let hub = Hub::new(World::new()).await;
-    let ([_, bob, carol, dave], room) = Box::pin(four(&hub)).await;
-    let (id, time) = (|person: &Person| person.context().owner.account.id(), clock::now().after(60_000));
-    for (signer, device, sender, account, expected) in [
-        (&dave, &dave, &dave, &carol, RoomState::Active),
-        (&dave, &dave, &bob, &carol, RoomState::Active),
-        (&dave, &bob, &bob, &carol, RoomState::Active),
-        (&bob, &bob, &bob, &dave, RoomState::Active),
-        (&bob, &bob, &bob, &carol, RoomState::Removed),
-    ] {
-        let device = device.context().owner.device.device_id();
-        let removal = Removal { room, account: id(account), time, sender: id(sender), device };
-        let mut tx = ClientTx::begin(carol.context()).await.expect("the vault");
-        left_behind::take_card(&mut tx, &signer.context().owner.device.sign(&removal), time)
-            .await
-            .expect("taken");
-        tx.commit().await.expect("the vault");
-        assert_eq!(state(&carol, &room).await, expected);
+    let ([_, bob, carol, _], room) = Box::pin(four(&hub)).await;
+    let other = group(&hub, &[&bob, &carol]).await;
+    for group in [room, other] {
+        bob.client.move_room(&group).await.expect("founded");
+        hub.settle(&[&bob, &carol]).await;
+    }
+    let current = async || carol.client.room_moves(&room).await.expect("the room").current_room;
+    let moved = current().await.expect("she has followed");
+    claim_skipped(&carol, other, moved).await;
+    assert!(carol.client.decline_room_move(&other).await.is_err());
+    assert_eq!(current().await, Some(moved));
+}
+
+#[tokio::test]
+async fn nobody_is_missed_while_the_items_of_a_successor_wait_for_a_comparison() {
+    let hub = Hub::new(World::new()).await;
+    let ([alice, _, _, _], room) = Box::pin(four(&hub)).await;
+    alice.client.move_room(&room).await.expect("founded");
+    hub.settle(&[&alice]).await;
+    for (hours, is_suspect) in [(1, true), (2, false)] {
+        let mut tx = ClientTx::begin(alice.context()).await.expect("the vault");
+        let db = tx.vault.db().expect("the vault");
+        let current = room::current_id(db, &room).await.expect("the vault");
+        roster_checks::end_suspicion(db, &current).await.expect("stored");
+        if is_suspect {
+            roster_checks::suspect(db, Some(&current), clock::now()).await.expect("stored");
+        }
+        tx.now = tx.now.after(hours * 3_600_000);
+        arrivals::show_overdue(&mut tx).await.expect("checked");
+        assert_eq!(tx.commit().await.expect("the vault").0.len(), usize::from(!is_suspect));
     }
 }
 
 #[tokio::test]
-async fn many_messages_of_a_removed_person_cause_one_card() {
-    let hub = Hub::new(World::new()).await;
-    let ([alice, _, _, dave], room) = Box::pin(four(&hub)).await;
-    change(&alice, &room, RoomChange::Remove { member: member(&dave) }).await;
-    hub.settle(&[&alice]).await;
-    let mut tx = ClientTx::begin(alice.context()).await.expect("the vault");
-    let room =
-        room::by_id(tx.vault.db().expect("the vault"), &room).await.expect("the vault").expect("the room");
-    for _ in 0..3 {
-        left_behind::send_card(&mut tx, &room, &dave.context().owner.account.id(), None)
-            .await
-            .expect("queued");
+async fn an_owner_does_not_back_a_successor_by_passing_on_the_rooms_that_she_has_skipped() {
+    for is_in_both in [false, true] {
+        let hub = Hub::new(World::new()).await;
+        let ([alice, _, carol, _], room) = Box::pin(four(&hub)).await;
+        let other = group(&hub, &[&alice, &carol][..=usize::from(is_in_both)]).await;
+        alice.client.move_room(&other).await.expect("founded");
+        let next = claim_skipped(&alice, other, room).await;
+        if !is_in_both {
+            change(&alice, &other, RoomChange::Add { alias: carol.alias().clone() }).await;
+        }
+        hub.settle(&[&alice, &carol]).await;
+        let moves = carol.client.room_moves(&room).await.expect("the room");
+        assert_eq!((moves.current_room, moves.offers.len()), (None, 0));
+        let chat = if is_in_both { other } else { next };
+        alice.client.send_to_room(&other, "another group").await.expect("queued");
+        hub.settle(&[&alice, &carol]).await;
+        assert!(says(&carol, &chat, "another group").await);
     }
-    assert_eq!(cards::all(tx.vault.db().expect("the vault")).await.expect("the vault").len(), 1);
+}
+
+#[tokio::test]
+async fn a_founder_steps_down_although_an_earlier_attempt_was_refused() {
+    let hub = Hub::new(World::new()).await;
+    let ([_, bob, _, _], room) = Box::pin(four(&hub)).await;
+    bob.client.move_room(&room).await.expect("founded");
+    let mut tx = bob.context().vault.begin().await.expect("the vault");
+    let (db, own) = (tx.db().expect("the vault"), bob.context().owner.account.id());
+    let next = room::current_id(db, &room).await.expect("the vault");
+    let attempt = RoomChange::Role { member: Who::Account(own), role: Role::Admin };
+    let attempt = changes::insert(db, &next, &attempt, Some(&own), Millis(clock::now().0 - 3_600_000))
+        .await
+        .expect("stored");
+    changes::set_state(db, attempt, ChangeState::Refused, None).await.expect("stored");
+    tx.commit().await.expect("the vault");
+    hub.settle(&[&bob]).await;
+    let members = bob.client.members(&room).await.expect("members");
+    assert_eq!(members.iter().find(|member| member.own).map(|member| member.role), Some(Role::Admin));
+}
+
+#[tokio::test]
+async fn a_founder_cannot_date_their_own_role() {
+    let hub = Hub::new(World::new()).await;
+    let ([alice, bob, _, _], room) = Box::pin(four(&hub)).await;
+    bob.client.move_room(&room).await.expect("founded");
+    hub.settle(&[&bob, &alice]).await;
+    let (founder, device) = (bob.context().owner.account.id(), bob.context().owner.device.device_id());
+    let (right, time) = (Right::Role(founder, Role::Admin), clock::now().after(60_000));
+    let mut tx = ClientTx::begin(alice.context()).await.expect("the vault");
+    let db = tx.vault.db().expect("the vault");
+    let current = room::current(db, &room).await.expect("the vault").expect("the room");
+    assert_ne!(current.room, room);
+    decided_rights::forget(db, &room, None).await.expect("the vault");
+    let other = Right::Role(alice.context().owner.account.id(), Role::Owner);
+    let said =
+        Unread { rights: List::new(vec![right.dated(time), other.dated(time)]).ok(), ..Unread::default() };
+    rights::statements::take(&mut tx, &current, (founder, device, time), &said).await.expect("taken");
+    let known = decided_rights::all(tx.vault.db().expect("the vault"), &room).await.expect("the vault");
+    assert_eq!(known.iter().map(|known| known.right).collect::<Vec<_>>(), [other]);
 }

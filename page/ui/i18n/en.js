@@ -641,6 +641,7 @@ export default {
   'notice.readmit.admin.you': 'You decided that members who move need an admin to come back',
   'notice.readmit.anyone': '{who} decided that members who move stay in the group',
   'notice.readmit.anyone.you': 'You decided that members who move stay in the group',
+  'notice.not-arrived': 'No sign of {who} since this group moved. They get new messages once they have followed.',
   'notice.not-followed': '{who} has not followed the move of this group, and does not get its new messages',
   'notice.removed-is-back': '{who} was removed, and came back when the group moved',
   'notice.teams': '{who} let this group follow the people of {teams}',

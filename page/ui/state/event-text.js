@@ -66,6 +66,9 @@ export function eventText({news, notice, names = {}, text}, {ownAccount}) {
   }
 }
 
+/** Maximum number of addresses that one notice names. */
+const MAX_ALIASES = 10;
+
 /**
  * Describes a move, a team, a loss or a relay's conduct. Returns `undefined` for an unknown notice.
  * @param {ChatNotice} notice
@@ -86,6 +89,12 @@ export function noticeText(notice, shown, ownAccount) {
     case 'not-followed':
     case 'needs-admin':
       return t(`notice.${notice.notice}`, {who});
+    case 'not-arrived': {
+      const named = notice.aliases.slice(0, MAX_ALIASES);
+      const more = notice.aliases.length - named.length;
+      const all = more > 0 ? andMore(named.join(', '), more) : new Intl.ListFormat(locale()).format(named);
+      return t('notice.not-arrived', {who: all});
+    }
     case 'readmission':
       return t(`notice.readmit.${notice.by_admin ? 'admin' : 'anyone'}${you}`, {who});
     case 'missing':

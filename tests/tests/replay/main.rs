@@ -17,4 +17,5 @@ mod moves;
 mod newcomers;
 mod outages;
 mod restores;
+mod staying_behind;
 mod stragglers;

@@ -1,13 +1,13 @@
 //! Changes of roles, bans and rules that a successor lacks, while their author is away.
 
-use posthouse_client::{Conversation, OldDevices, RoomChange, RoomEvent, RoomState};
+use posthouse_client::{Conversation, OldDevices, RoomChange, RoomEvent};
 use posthouse_spec::RoomId;
 use posthouse_spec::room::Role;
 
 use crate::bed::{World, story};
 
 /// Returns Olga's group, in which Adam is an admin. Only he and Bob are at the relay `b`.
-async fn group(world: &mut World) -> RoomId {
+pub(crate) async fn group(world: &mut World) -> RoomId {
     world.add_people("olga@a adam@b bob@b cara@a eve@a").await;
     let group = world.group("olga", "adam bob cara eve").await;
     world.change("olga", &group, "admin", "adam").await;
@@ -15,7 +15,7 @@ async fn group(world: &mut World) -> RoomId {
 }
 
 /// Cuts Adam and Bob off from the hub, and lets Adam move the group.
-async fn split(world: &World, group: &RoomId) {
+pub(crate) async fn split(world: &World, group: &RoomId) {
     world.cut("a", "b");
     world.move_group("adam", group).await;
     world.wait(30).await;
@@ -706,92 +706,25 @@ fn a_founder_catches_up_with_a_promotion_whose_device_was_replaced_since() {
     });
 }
 
-/// Olga and Adam own the group, and take each other's role on the two sides of a partition.
-async fn dispute(world: &mut World) -> RoomId {
-    let group = group(world).await;
-    world.change("olga", &group, "owner", "adam").await;
-    split(world, &group).await;
-    world.change("olga", &group, "member", "adam").await;
-    world.change("adam", &group, "member", "olga").await;
-    group
-}
-
-async fn warnings(world: &World, group: RoomId, reader: &str, about: &str) -> usize {
-    world[reader]
-        .count_lines(&Conversation::Room(group), &format!("{about}@a.localhost has not followed"))
-        .await
-}
-
 #[test]
-fn both_sides_see_a_dispute_between_owners_and_nothing_is_lost_when_one_side_follows() {
+fn somebody_who_is_an_owner_only_in_a_plain_members_successor_cannot_outbid_an_admins_move() {
     story(async |world| {
-        let group = dispute(world).await;
-        world.restore_links();
-        world.wait(300).await;
-        world.say("bob", &Conversation::Room(group), "meanwhile").await;
-        for name in ["olga", "cara", "eve"] {
-            assert_eq!(
-                [warnings(world, group, "adam", name).await, warnings(world, group, "bob", name).await],
-                [1, 1]
-            );
-        }
-        world["eve"].client.decline_room_move(&group).await.expect("she is asked");
-        world.wait(10).await;
-        assert_eq!(warnings(world, group, "bob", "eve").await, 1);
-        world["olga"].client.follow_room(&group, None).await.expect("she is asked");
-        for name in ["olga", "cara"] {
-            world.gets(name, &Conversation::Room(group), "meanwhile").await;
-        }
-        world.all_hear_each_other("olga adam bob cara", &group).await;
-    });
-}
-
-#[test]
-fn a_founder_whom_the_other_side_has_removed_sees_the_dispute() {
-    story(async |world| {
-        let group = dispute(world).await;
-        world.change("olga", &group, "remove", "adam").await;
-        world.restore_links();
-        world.wait(300).await;
-        assert_eq!(warnings(world, group, "adam", "olga").await, 1);
-    });
-}
-
-#[test]
-fn the_members_see_who_has_declined_a_move() {
-    story(async |world| {
-        let group = group(world).await;
+        world.add_people("olga@a adam@b bob@b cara@b").await;
+        let group = world.group("olga", "adam bob cara").await;
+        world.change("olga", &group, "admin", "adam").await;
         world.relay("a").kill().await;
         world.move_group("bob", &group).await;
         world.wait(60).await;
-        let chat = Conversation::Room(group);
-        assert_eq!(world["bob"].count_lines(&chat, "has not followed").await, 0);
-        world["adam"].client.decline_room_move(&group).await.expect("he is asked");
-        world.wait(10).await;
-        assert_eq!(world["bob"].count_lines(&chat, "adam@b.localhost has not followed").await, 1);
-    });
-}
-
-#[test]
-fn a_removed_person_who_writes_in_a_losing_successor_without_admins_is_told_by_its_founder() {
-    story(async |world| {
-        world.add_people("olga@a adam@b bob@b dave@c").await;
-        let group = world.group("olga", "adam bob dave").await;
-        world.change("olga", &group, "admin", "adam").await;
-        world.offline("adam").await;
-        world.relay("a").kill().await;
-        world.change("adam", &group, "ban", "dave").await;
-        for name in ["bob", "adam"] {
+        world["cara"].client.follow_room(&group, None).await.expect("she is asked");
+        world.change("bob", &group, "owner", "cara").await;
+        for name in ["adam", "cara"] {
             world.move_group(name, &group).await;
+            world.wait(30).await;
         }
-        world.wait(20).await;
-        world.online("adam").await;
-        world.relay("a").start().await;
-        world.wait(60).await;
-        world.joins("dave", &group).await;
-        world.say("dave", &Conversation::Room(group), "anybody there?").await;
-        world
-            .until("dave is told", async || world["dave"].state(&group).await == Some(RoomState::Removed))
-            .await;
+        world["cara"].client.follow_room(&group, None).await.expect("the offer is still open");
+        world.wait(10).await;
+        let current =
+            async |name: &str| world[name].client.room_moves(&group).await.expect("the group").current_room;
+        assert_eq!(current("cara").await, current("adam").await);
     });
 }

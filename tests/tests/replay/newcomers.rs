@@ -175,3 +175,23 @@ fn somebody_whom_a_newcomer_and_the_other_side_have_added_has_one_chat() {
         world.all_hear_each_other("olga adam gina finn", &group).await;
     });
 }
+
+#[test]
+fn somebody_whose_first_addition_has_waited_for_a_relay_gets_no_earlier_message_of_a_newcomer() {
+    story(async |world| {
+        world.add_people("olga@a adam@a finn@a gina@b").await;
+        let group = world.group("olga", "adam").await;
+        world.move_group("olga", &group).await;
+        world.wait(30).await;
+        world.relay("b").kill().await;
+        world.change("olga", &group, "add", "gina").await;
+        add_finn(world, "olga", &group).await;
+        world.joins("finn", &group).await;
+        world.say("finn", &Conversation::Room(world["finn"].id_of(&group).await), "hello").await;
+        world.wait(5).await;
+        world.relay("b").start().await;
+        world.joins("gina", &group).await;
+        world.all_hear_each_other("olga finn gina", &group).await;
+        world.never_gets("gina", "hello").await;
+    });
+}

@@ -418,6 +418,9 @@ fn the_news_of_a_lost_removal_does_not_end_a_later_membership() {
         world.offline("ben").await;
         world.change("ada", &group, "add", "mal").await;
         world.joins("mal", &group).await;
+        world.wait(15).await;
+        world.recover("mal2", "mal", OldDevices::Keep).await;
+        world.joins("mal2", &group).await;
         for name in ["ada", "mal"] {
             world.offline(name).await;
         }
@@ -425,7 +428,9 @@ fn the_news_of_a_lost_removal_does_not_end_a_later_membership() {
         for name in ["ben", "mal", "ada"] {
             world.online(name).await;
             world.wait(5).await;
-            assert_ne!(world["mal"].state(&group).await, Some(RoomState::Removed));
+            for device in ["mal", "mal2"] {
+                assert_ne!(world[device].state(&group).await, Some(RoomState::Removed));
+            }
         }
         world.wait(300).await;
         world.all_hear_each_other("ada ben mal", &group).await;
@@ -473,5 +478,92 @@ fn somebody_is_told_of_a_lost_removal_although_the_first_news_of_it_has_expired(
         world.wait(60).await;
         world.pass_days(32).await;
         is_told_of_the_removal(world, &group).await;
+    });
+}
+
+#[test]
+fn a_device_that_enters_the_restored_room_is_told_of_the_lost_removal() {
+    story(async |world| {
+        let group = backed_up_group(world).await;
+        world.change("ada", &group, "remove", "mal").await;
+        for name in ["ada", "ben"] {
+            world.offline(name).await;
+        }
+        world.relay("a").restore().await;
+        world.online("mal").await;
+        world.wait(30).await;
+        world.recover("mal2", "mal", OldDevices::Keep).await;
+        world.joins("mal2", &group).await;
+        world.online("ada").await;
+        for name in ["mal", "mal2"] {
+            world
+                .until(format_args!("{name} is told"), async || {
+                    world[name].state(&group).await == Some(RoomState::Removed)
+                })
+                .await;
+        }
+    });
+}
+
+#[test]
+fn somebody_is_told_of_a_lost_removal_by_a_device_that_they_do_not_know() {
+    story(async |world| {
+        let group = backed_up_group(world).await;
+        world.recover("ada2", "ada", OldDevices::Keep).await;
+        world.joins("ada2", &group).await;
+        world.offline("ada").await;
+        world.change("ada2", &group, "remove", "mal").await;
+        world.relay("a").restore().await;
+        world.wait(120).await;
+        world.online("mal").await;
+        world
+            .until("mal is told", async || world["mal"].state(&group).await == Some(RoomState::Removed))
+            .await;
+    });
+}
+
+#[test]
+fn somebody_who_learns_only_of_the_removal_is_invited_again_by_the_member_who_had_added_them() {
+    story(async |world| {
+        let group = backed_up_group(world).await;
+        world.change("ada", &group, "admin", "ben").await;
+        world.online("mal").await;
+        world.offline("mal").await;
+        world.relay("a").back_up().await;
+        world.change("ada", &group, "remove", "mal").await;
+        world.offline("ben").await;
+        world.change("ada", &group, "add", "mal").await;
+        world.offline("ada").await;
+        world.relay("a").restore().await;
+        for name in ["ben", "mal"] {
+            world.online(name).await;
+        }
+        world
+            .until("mal is told", async || world["mal"].state(&group).await == Some(RoomState::Removed))
+            .await;
+        world.online("ada").await;
+        world.joins("mal", &group).await;
+        world.all_hear_each_other("ada ben mal", &group).await;
+    });
+}
+
+#[test]
+fn somebody_is_told_of_a_lost_removal_although_the_group_has_no_owner_to_heal_it() {
+    story(async |world| {
+        world.add_people("ada@a ben@a mal@a").await;
+        let group = world.group("ada", "ben mal").await;
+        world.change("ada", &group, "admin", "ben").await;
+        world.wait(30).await;
+        world.offline("ada").await;
+        world.operate("a", "accounts delete ada --yes").await;
+        world.wait(30).await;
+        world.relay("a").back_up().await;
+        world.offline("mal").await;
+        world.change("ben", &group, "remove", "mal").await;
+        world.relay("a").restore().await;
+        world.online("mal").await;
+        world
+            .until("mal is told", async || world["mal"].state(&group).await == Some(RoomState::Removed))
+            .await;
     });
 }

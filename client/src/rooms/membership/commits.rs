@@ -4,7 +4,7 @@ use posthouse_spec::policy::{Change, Member};
 use posthouse_spec::room::{Membership, MembershipState, Role};
 use posthouse_spec::{AccountId, Millis};
 
-use super::{apply, rules};
+use super::{apply, arrivals, rules};
 use crate::error::ClientError;
 use crate::model::room_change::{RoomChange, Who};
 use crate::rooms::client_tx::ClientTx;
@@ -183,7 +183,11 @@ async fn arrive(tx: &mut ClientTx<'_>, room: &RoomRow, account: &AccountId) -> R
     if is_out {
         memberships::set_may_return(db, &room.chat, Some(account), false).await?;
     }
-    Ok(awaited_members::remove(db, &room.chat, account).await? || is_out)
+    let was_awaited = awaited_members::remove(db, &room.chat, account).await?;
+    if was_awaited {
+        arrivals::expect(tx, &room.room, &[*account]).await?;
+    }
+    Ok(was_awaited || is_out)
 }
 
 /// Concludes what commits of the current room have decided that this device has missed. The conclusions have no later time than

@@ -1,24 +1,22 @@
-//! People who stay behind in a former room. Removed people are told, because they would go on writing there unheard, and members who do
-//! not follow are shown.
+//! Tells removed people who stay behind in a former room, because they would go on writing there unheard.
 
 use posthouse_crypto::verify;
 use posthouse_spec::card::{Card, Removal};
 use posthouse_spec::content::Unread;
+use posthouse_spec::limits::RETENTION_MS;
 use posthouse_spec::room::{Membership, MembershipState, Role};
 use posthouse_spec::{AccountId, Millis, PublicKey, Signed};
 
-use super::rules;
+use super::{arrivals, rules};
 use crate::error::ClientError;
-use crate::model::moving::ChatNotice;
 use crate::model::room::RoomEvent;
 use crate::model::room_summary::RoomState;
 use crate::rooms::client_tx::ClientTx;
-use crate::rooms::{closed, devices, moved_accounts, owners, room_events};
+use crate::rooms::{closed, devices, moved_accounts, owners, room_events, team_rule};
 use crate::vault::messages::order::EventTime;
-use crate::vault::messages::system_messages;
-use crate::vault::people::deleted_accounts;
+use crate::vault::people::{deleted_accounts, wanted_chains};
 use crate::vault::rooms::room::RoomRow;
-use crate::vault::rooms::{members, memberships, removal_cards, room, roster_checks, successors};
+use crate::vault::rooms::{admissions, members, memberships, removal_cards, room, roster_checks, successors};
 
 /// Tells the other rooms of a group of a removal, because the person and others may still write there. The remover does this, and so
 /// does the founder of a rival that has lost, which the remover may never have joined.
@@ -83,39 +81,104 @@ pub(crate) async fn send_card(
     Ok(())
 }
 
-/// Sends the cards for a room again, because somebody still writes there. After a loss of commits, this device cannot read who it is.
-pub(crate) async fn repeat_cards(tx: &mut ClientTx<'_>, room: &RoomRow) -> Result<(), ClientError> {
+/// Records which removed people are in a room again because its relay has lost commits. The relay shows no `roster` to a device that
+/// it has lost too, so that device takes the recent removals. A person who already knows ignores the card.
+pub(crate) async fn note_lost_removals(
+    tx: &mut ClientTx<'_>,
+    room: &RoomRow,
+    roster: &[AccountId],
+) -> Result<(), ClientError> {
+    let (now, db) = (tx.time(), tx.vault.db()?);
+    for known in memberships::all(db, &room.chat).await? {
+        let Membership { account, state, time } = known.membership;
+        let may_be_back = roster.contains(&account) || roster.is_empty() && now < time.after(RETENTION_MS);
+        if state == MembershipState::Removed && may_be_back {
+            removal_cards::add_recipient(db, &room.room, &account).await?;
+        }
+    }
+    send_cards(tx, room).await
+}
+
+/// Sends the cards for a room that has lost commits: when the group leaves it, and whenever somebody still writes there. This device
+/// cannot read who that is.
+pub(crate) async fn send_cards(tx: &mut ClientTx<'_>, room: &RoomRow) -> Result<(), ClientError> {
+    // The relay may yet recover the removal, and a later addition. But a group without an owner may never leave the room.
+    if room.is_current() && !owners::are_deleted(tx.vault.db()?, room).await? {
+        return Ok(());
+    }
     for account in removal_cards::recipients(tx.vault.db()?, &room.room).await? {
-        send_card(tx, room, &account, None).await?;
+        // Somebody who is in the successor was added again, or is removed there with a commit.
+        if members::find(tx.vault.db()?, &room.current, &account).await?.is_none() {
+            send_card(tx, room, &account, None).await?;
+        }
     }
     Ok(())
 }
 
-/// Closes the room that a card names, unless this device has entered it after the removal.
+/// Processes a card. If its device is unknown, the card waits for the sender's chain: nobody announces devices in a former room.
 pub(crate) async fn take_card(
     tx: &mut ClientTx<'_>,
     signed: &Signed<Removal>,
     received: Millis,
 ) -> Result<(), ClientError> {
-    let Ok(Removal { room, account, time, sender, device }) = signed.peek() else { return Ok(()) };
+    let Some((room, Removal { sender, device, .. })) = check_card(tx, signed, received).await? else {
+        return Ok(());
+    };
+    if devices::is_active(tx, &sender, &device).await? {
+        return obey_card(tx, room, &sender).await;
+    }
+    let db = tx.vault.db()?;
+    if let Some(home) = team_rule::homes(db, &room).await?.get(&sender) {
+        removal_cards::put_unverified(db, &sender, signed, received).await?;
+        wanted_chains::want(db, &sender, home).await?;
+        tx.work = true;
+    }
+    Ok(())
+}
+
+/// Processes the cards that have waited for the chain of their sender.
+pub(crate) async fn take_waiting_cards(tx: &mut ClientTx<'_>, sender: &AccountId) -> Result<(), ClientError> {
+    for (signed, received) in removal_cards::take_unverified(tx.vault.db()?, sender).await? {
+        if let Some((room, removal)) = check_card(tx, &signed, received).await?
+            && devices::is_active(tx, sender, &removal.device).await?
+        {
+            obey_card(tx, room, sender).await?;
+        }
+    }
+    Ok(())
+}
+
+/// Returns a card and its room if the card counts, provided that its device is the sender's.
+async fn check_card(
+    tx: &mut ClientTx<'_>,
+    signed: &Signed<Removal>,
+    received: Millis,
+) -> Result<Option<(RoomRow, Removal)>, ClientError> {
+    let Ok(removal @ Removal { room, account, time, sender, device }) = signed.peek() else {
+        return Ok(None);
+    };
     let (db, own) = (tx.vault.db()?, tx.owner.account.id());
     let is_open = |room: &RoomRow| room.is_group() && !room.is_over();
     if account == own
         && sender != own
         && verify(signed, &PublicKey::from(device)).is_ok()
-        && let Some(mut room) = room::by_id(db, &room).await?.filter(is_open)
-        && memberships::of(db, &room.chat, &own).await?.membership.time <= time.min(received)
+        && let Some(room) = room::by_id(db, &room).await?.filter(is_open)
+        && admissions::last(db, &room).await? <= time.min(received)
         && memberships::belongs(db, &room, &sender).await?
         && is_believed(tx, &room, &sender).await?
-        && devices::is_active(tx, &sender, &device).await?
     {
-        if room.is_current() {
-            close_on_word_of(tx, &mut room, &sender).await?;
-        } else if let Some(mut current) = own_successor(tx, &room).await?
-            && is_alone(tx, &current)
-        {
-            close_on_word_of(tx, &mut current, &sender).await?;
-        }
+        return Ok(Some((room, removal)));
+    }
+    Ok(None)
+}
+
+async fn obey_card(tx: &mut ClientTx<'_>, mut room: RoomRow, sender: &AccountId) -> Result<(), ClientError> {
+    if room.is_current() {
+        close_on_word_of(tx, &mut room, sender).await?;
+    } else if let Some(mut current) = own_successor(tx, &room).await?
+        && is_alone(tx, &current)
+    {
+        close_on_word_of(tx, &mut current, sender).await?;
     }
     Ok(())
 }
@@ -129,13 +192,11 @@ async fn is_believed(tx: &mut ClientTx<'_>, room: &RoomRow, sender: &AccountId) 
         || is_successor
             && context.role(&own) == Role::Member
             && tx.vault.room(&room.room).is_ok_and(|(state, _)| {
-                let leaves: Vec<_> = state.members().into_iter().map(|leaf| leaf.member).collect();
-                leaves.first().is_some_and(|founder| founder.account == *sender)
-                    && leaves.iter().all(|leaf| {
-                        leaf.account == *sender
-                            || context.role(&leaf.account) == Role::Member
-                            || !state.has_acted(leaf.leaf)
-                    })
+                let leaves = state.members().into_iter().map(|leaf| leaf.member);
+                let entered = leaves.filter(|leaf| leaf.leaf == 0 || state.has_acted(leaf.leaf));
+                let entered: Vec<_> =
+                    entered.map(|leaf| (leaf.leaf, leaf.account, context.role(&leaf.account))).collect();
+                rules::is_founder_without_admins(&entered, sender)
             }))
 }
 
@@ -161,26 +222,9 @@ pub(crate) async fn close_unfollowed(
     let context = owners::decided_context(tx.vault.db()?, &current.room).await?;
     if !context.is_some_and(|context| rules::may_remove(&context, &by, &own)) {
         // This device can no longer read what those who stay behind say about the move.
-        show_unfollowed(tx, &current, by).await?;
+        arrivals::show_unfollowed(tx, &current, by).await?;
     } else if is_alone(tx, &current) {
         closed::close_removed(tx, &mut current, by, EventTime::Decided(None)).await?;
-    }
-    Ok(())
-}
-
-/// Says in the chat that a member stays behind, once for each move.
-pub(super) async fn show_unfollowed(
-    tx: &mut ClientTx<'_>,
-    room: &RoomRow,
-    account: AccountId,
-) -> Result<(), ClientError> {
-    let (db, notice) = (tx.vault.db()?, ChatNotice::NotFollowed { account });
-    let moved = room::created(db, &room.current).await?;
-    let (moved, db) = (tx.relay_time(moved), tx.vault.db()?);
-    if memberships::belongs(db, room, &account).await?
-        && !system_messages::has_notice(db, &room.chat, &notice, moved).await?
-    {
-        room_events::put_notice(tx, &room.current, notice).await?;
     }
     Ok(())
 }

@@ -5,6 +5,7 @@
 //! handles the people who stay in a former room.
 
 pub(crate) mod apply;
+pub(crate) mod arrivals;
 pub(crate) mod commits;
 pub(crate) mod left_behind;
 pub(crate) mod rules;

@@ -20,6 +20,12 @@ pub(super) fn may_decide(context: &RoomContext, by: &AccountId, membership: &Mem
         }
 }
 
+/// Checks whether `by` has the founder's leaf, and only plain members have `entered` the room besides.
+pub(super) fn is_founder_without_admins(entered: &[(u32, AccountId, Role)], by: &AccountId) -> bool {
+    entered.iter().any(|(leaf, account, _)| *leaf == 0 && account == by)
+        && entered.iter().all(|(_, account, role)| account == by || *role == Role::Member)
+}
+
 /// Checks whether a decision replaces another one. At the same time, the account is out.
 pub(super) fn replaces(new: &Membership, known: &Membership) -> bool {
     (new.time, new.state) > (known.time, known.state)
@@ -65,6 +71,14 @@ mod tests {
     fn a_decision_replaces_the_one_that_its_author_knew_although_all_clocks_are_behind() {
         let known = at(Removed, 1_000);
         assert!(replaces(&believed(&after(&known, Added, Millis(5)), &known, Millis(7)), &known));
+    }
+
+    #[test]
+    fn the_next_member_does_not_speak_for_a_founder_who_has_left() {
+        let [founder, next] = [1, 2].map(|byte| AccountId::new([byte; 32]));
+        let entered = [(0, founder, Role::Member), (1, next, Role::Member)];
+        assert!(is_founder_without_admins(&entered, &founder));
+        assert!(!is_founder_without_admins(&entered[1..], &next));
     }
 
     #[test]

@@ -6,7 +6,7 @@ use posthouse_spec::limits::{MAX_MEMBERSHIPS, MAX_UNREAD};
 use posthouse_spec::room::{Membership, MembershipState, Role, RoomContext};
 use posthouse_spec::{AccountId, Millis};
 
-use super::{apply, left_behind, rules};
+use super::{apply, arrivals, rules};
 use crate::error::{ClientError, VaultError};
 use crate::model::room_change::{ChangeState, RoomChange};
 use crate::rooms::client_tx::ClientTx;
@@ -114,7 +114,7 @@ pub(crate) async fn take(
     }
     let own = tx.owner.account.id();
     if said.unfollowed == Some(room.current) && by != own {
-        left_behind::show_unfollowed(tx, room, by).await?;
+        arrivals::show_unfollowed(tx, room, by).await?;
     }
     let stated = match (&said.memberships, said.removed, &said.awaited) {
         (Some(stated), ..) => stated.to_vec(),

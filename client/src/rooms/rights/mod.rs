@@ -6,4 +6,4 @@
 pub(super) mod commits;
 pub(super) mod repeat;
 mod rules;
-pub(super) mod statements;
+pub(crate) mod statements;

@@ -24,6 +24,7 @@
 //! | `ask-colleagues` | `true`: first messages of colleagues are requests, too |
 //! | `large-picture` | reference to the large version of its picture |
 //! | `successor/ROOM` | [which room](crate::vault::rooms::successors::Succession) this one continues |
+//! | `admitted/ROOM` | time at which the account became a member of a group, by the hub's clock |
 //! | `invite/LINK`, `invite/LINK/ACCOUNT` | an invite link, and what has become of an applicant. Deleting the link revokes it |
 //! | `linked/ALIAS` | account that a contact link names for an alias |
 //! | `import/IMPORT` | [an import](crate::vault::messages::foreign::ImportRecord) from another program. Deleting it removes its messages |

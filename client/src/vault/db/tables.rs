@@ -153,6 +153,8 @@ pub(crate) const EXCLUDED_TABLES: &[&str] = &[
     "decided_rights",
     "claimed_ancestors",
     "removal_cards",
+    "unverified_removals",
+    "expected_arrivals",
     "movers",
     "account_news",
     "warnings",

@@ -14,7 +14,8 @@ type Ancestors = List<RoomId, MAX_ANCESTORS>;
 
 pub(crate) async fn put(db: &mut SqliteConnection, continues: &Continues) -> Result<(), VaultError> {
     let Continues { room, ancestors, hearsay, .. } = continues;
-    let named = ancestors.iter().chain(hearsay).flat_map(|rooms| rooms.iter().copied());
+    let [ancestors, hearsay] = [ancestors, hearsay].map(|rooms| rooms.clone().unwrap_or_default().into_vec());
+    let named = ancestors.iter().chain(hearsay.iter().filter(|room| !ancestors.contains(room))).copied();
     let ancestors = Ancestors::new(named.take(MAX_ANCESTORS).collect()).unwrap_or_default();
     let query = sql::query("INSERT OR IGNORE INTO claimed_ancestors VALUES (?, ?)");
     query.bind(room.as_bytes().as_slice()).bind(ancestors.to_cbor()).execute(db).await?;

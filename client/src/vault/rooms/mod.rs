@@ -1,5 +1,6 @@
 //! Tables of rooms: members, epochs, wanted changes and invite links.
 
+pub(crate) mod admissions;
 pub(crate) mod applicants;
 pub(crate) mod awaited_members;
 pub(crate) mod cards;
@@ -11,6 +12,7 @@ pub(crate) mod contexts;
 pub(crate) mod decided_rights;
 pub(crate) mod direct_rooms;
 pub(crate) mod epochs;
+pub(crate) mod expected_arrivals;
 pub(crate) mod facts;
 pub(crate) mod foreign_devices;
 pub(crate) mod invite_links;

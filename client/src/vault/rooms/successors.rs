@@ -123,6 +123,20 @@ pub(crate) async fn ancestors(db: &mut SqliteConnection, room: &RoomId) -> Resul
     Ok(rooms)
 }
 
+/// Returns the ancestors of a room without the skipped ones, which are only an inviter's claim.
+pub(crate) async fn followed_from(
+    db: &mut SqliteConnection,
+    room: &RoomId,
+) -> Result<Vec<RoomId>, VaultError> {
+    let mut rooms = Vec::new();
+    while rooms.len() < MAX_ANCESTORS
+        && let Some(succession) = find(db, rooms.last().unwrap_or(room)).await?
+    {
+        rooms.push(succession.previous);
+    }
+    Ok(rooms)
+}
+
 /// Returns the ancestors of a room as the whole group knows them: with those from before this account's time, and without rivals.
 pub(crate) async fn descent(db: &mut SqliteConnection, room: &RoomId) -> Result<Vec<RoomId>, VaultError> {
     let mut rooms = vec![*room];

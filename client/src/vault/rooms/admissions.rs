@@ -1,0 +1,36 @@
+//! When this account became a member of a group. These are [records], so that later devices and backups know it too.
+
+use posthouse_spec::{Millis, RoomId};
+
+use super::room::RoomRow;
+use super::successors;
+use crate::error::VaultError;
+use crate::vault::account::records;
+use crate::vault::db::sql::SqliteConnection;
+
+/// Stores the hub's time of an invitation that has made the account a member, unless a later one is known.
+pub(crate) async fn put(
+    db: &mut SqliteConnection,
+    room: &RoomId,
+    time: Millis,
+    now: Millis,
+) -> Result<(), VaultError> {
+    records::raise(db, &format!("admitted/{room}"), time.0, now).await
+}
+
+/// Returns the time of the last admission to any room of a group, or 0 if none is known.
+pub(crate) async fn last(db: &mut SqliteConnection, room: &RoomRow) -> Result<Millis, VaultError> {
+    let mut last = of_room(db, &room.current).await?;
+    for former in
+        [successors::former_rooms(db, &room.chat).await?, successors::followed_from(db, &room.current).await?]
+            .concat()
+    {
+        last = last.max(of_room(db, &former).await?);
+    }
+    Ok(last)
+}
+
+async fn of_room(db: &mut SqliteConnection, room: &RoomId) -> Result<Millis, VaultError> {
+    let record = records::find(db, &format!("admitted/{room}")).await?;
+    Ok(Millis(record.and_then(|record| record.value?.parse().ok()).unwrap_or(0)))
+}

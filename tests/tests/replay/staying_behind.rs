@@ -1,0 +1,176 @@
+//! Members and removed people who stay in a room that the group has left.
+
+use posthouse_client::{Conversation, RoomState};
+use posthouse_spec::RoomId;
+
+use crate::bed::{World, story};
+use crate::missed_changes::{group, split};
+
+/// Olga and Adam own the group, and take each other's role on the two sides of a partition.
+async fn dispute(world: &mut World) -> RoomId {
+    let group = group(world).await;
+    world.change("olga", &group, "owner", "adam").await;
+    split(world, &group).await;
+    world.change("olga", &group, "member", "adam").await;
+    world.change("adam", &group, "member", "olga").await;
+    group
+}
+
+/// Asserts that exactly one line names members who have not arrived.
+async fn misses(world: &World, group: RoomId, reader: &str, aliases: &str) {
+    for text in ["no sign of".to_owned(), format!("no sign of {aliases} since")] {
+        assert_eq!(world[reader].count_lines(&Conversation::Room(group), &text).await, 1, "{reader}: {text}");
+    }
+}
+
+async fn warnings(world: &World, group: RoomId, reader: &str, about: &str) -> usize {
+    world[reader]
+        .count_lines(&Conversation::Room(group), &format!("{about}@a.localhost has not followed"))
+        .await
+}
+
+#[test]
+fn both_sides_see_a_dispute_between_owners_and_nothing_is_lost_when_one_side_follows() {
+    story(async |world| {
+        let group = dispute(world).await;
+        world.restore_links();
+        world.wait(420).await;
+        world.say("bob", &Conversation::Room(group), "meanwhile").await;
+        for reader in ["adam", "bob"] {
+            misses(world, group, reader, "cara@a.localhost, eve@a.localhost, olga@a.localhost").await;
+        }
+        world["eve"].client.decline_room_move(&group).await.expect("she is asked");
+        world.wait(10).await;
+        assert_eq!(warnings(world, group, "bob", "eve").await, 1);
+        world["olga"].client.follow_room(&group, None).await.expect("she is asked");
+        for name in ["olga", "cara"] {
+            world.gets(name, &Conversation::Room(group), "meanwhile").await;
+        }
+        world.all_hear_each_other("olga adam bob cara", &group).await;
+    });
+}
+
+#[test]
+fn a_founder_whom_the_other_side_has_removed_sees_the_dispute() {
+    story(async |world| {
+        let group = dispute(world).await;
+        world.change("olga", &group, "remove", "adam").await;
+        world.restore_links();
+        world.wait(300).await;
+        assert_eq!(warnings(world, group, "adam", "olga").await, 1);
+    });
+}
+
+#[test]
+fn the_members_see_who_has_declined_a_move() {
+    story(async |world| {
+        let group = group(world).await;
+        world.relay("a").kill().await;
+        world.move_group("bob", &group).await;
+        world.wait(60).await;
+        let chat = Conversation::Room(group);
+        assert_eq!(world["bob"].count_lines(&chat, "has not followed").await, 0);
+        world["adam"].client.decline_room_move(&group).await.expect("he is asked");
+        world.wait(10).await;
+        assert_eq!(world["bob"].count_lines(&chat, "adam@b.localhost has not followed").await, 1);
+    });
+}
+
+#[test]
+fn a_removed_person_who_writes_in_a_losing_successor_without_admins_is_told_by_its_founder() {
+    story(async |world| {
+        world.add_people("olga@a adam@b bob@b dave@c").await;
+        let group = world.group("olga", "adam bob dave").await;
+        world.change("olga", &group, "admin", "adam").await;
+        world.offline("adam").await;
+        world.relay("a").kill().await;
+        world.change("adam", &group, "ban", "dave").await;
+        for name in ["bob", "adam"] {
+            world.move_group(name, &group).await;
+        }
+        world.wait(20).await;
+        world.online("adam").await;
+        world.relay("a").start().await;
+        world.wait(60).await;
+        world.joins("dave", &group).await;
+        world.say("dave", &Conversation::Room(group), "anybody there?").await;
+        world
+            .until("dave is told", async || world["dave"].state(&group).await == Some(RoomState::Removed))
+            .await;
+    });
+}
+
+#[test]
+fn the_members_see_who_leaves_an_offer_unanswered_even_after_an_absence() {
+    story(async |world| {
+        let group = group(world).await;
+        world.relay("a").kill().await;
+        world.move_group("bob", &group).await;
+        world.wait(60).await;
+        world.offline("bob").await;
+        world.wait(600).await;
+        world.online("bob").await;
+        world.wait(600).await;
+        misses(world, group, "bob", "adam@b.localhost").await;
+    });
+}
+
+#[test]
+fn the_members_see_who_stays_in_a_room_that_has_lost_commits() {
+    story(async |world| {
+        world.add_people("ada@a ben@a cy@a").await;
+        let group = world.group("ada", "ben cy").await;
+        world.relay("a").back_up().await;
+        world.change("ada", &group, "admin", "ben").await;
+        world.offline("cy").await;
+        world.relay("a").restore().await;
+        world.wait(360).await;
+        misses(world, group, "ben", "cy@a.localhost").await;
+    });
+}
+
+#[test]
+fn nobody_is_missed_if_all_follow_in_time_and_a_late_reader_misses_nobody() {
+    story(async |world| {
+        let group = group(world).await;
+        world.offline("eve").await;
+        world.move_group("olga", &group).await;
+        world.wait(60).await;
+        world.offline("bob").await;
+        world.online("eve").await;
+        world.wait(600).await;
+        world.online("bob").await;
+        world.wait(10).await;
+        for name in ["olga", "bob", "eve"] {
+            assert_eq!(world[name].count_lines(&Conversation::Room(group), "no sign of").await, 0, "{name}");
+        }
+    });
+}
+
+#[test]
+fn the_members_see_who_has_gone_back_from_a_move() {
+    story(async |world| {
+        let group = group(world).await;
+        world.move_group("adam", &group).await;
+        world.wait(60).await;
+        world["eve"].client.decline_room_move(&group).await.expect("no owner has moved the group");
+        world.wait(10).await;
+        assert_eq!(warnings(world, group, "bob", "eve").await, 1);
+    });
+}
+
+#[test]
+fn a_late_follower_does_not_miss_a_newcomer_who_has_not_accepted() {
+    story(async |world| {
+        let group = group(world).await;
+        world.add_people("finn@a").await;
+        world.cut("a", "b");
+        world.move_group("olga", &group).await;
+        world.wait(30).await;
+        world.change("olga", &group, "add", "finn").await;
+        world.restore_links();
+        world.all_hear_each_other("olga adam bob", &group).await;
+        world.wait(600).await;
+        assert_eq!(world["bob"].count_lines(&Conversation::Room(group), "no sign of").await, 0);
+    });
+}
