@@ -276,6 +276,13 @@ pub(super) async fn report_differences(
             had_own: false,
         });
     }
+    for known in memberships::all(tx.vault.db()?, &to.chat).await? {
+        // The removal got its line when this device learned of it.
+        let account = &known.membership.account;
+        if known.is_back && !snapshots[1].accounts.contains(account) {
+            snapshots[0].accounts.remove(account);
+        }
+    }
     // A founder who is an owner only until the owners have arrived is no news.
     let is_acting = snapshots[1].context.owners.len() > 1 && snapshots[1].context.role(&by) == Role::Owner;
     let is_news = |told: &RoomEvent| match told {

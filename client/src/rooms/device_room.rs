@@ -17,7 +17,7 @@ use super::client_tx::ClientTx;
 use super::create::create_local;
 use super::devices::Urgency;
 use super::key_packages::DEFAULT_SUITE;
-use super::{admission, clearing, devices, shared_links, successor, timers};
+use super::{admission, clearing, devices, shared_links, successor, timers, welcome};
 use crate::error::{ClientError, VaultError};
 use crate::model::event::Event;
 use crate::model::person::PersonProfile;
@@ -214,6 +214,11 @@ async fn apply(tx: &mut ClientTx<'_>, record: &Record) -> Result<(), ClientError
         "successor" => {
             if let Some((_, succession)) = successors::read(record) {
                 successor::relink(tx, &succession.previous).await?;
+            }
+        }
+        "admitted" => {
+            if let Ok(room) = of.parse() {
+                welcome::accept_if_admitted(tx, &room).await?;
             }
         }
         "import" | "import-part" => tx.files = true,

@@ -57,7 +57,9 @@ pub(crate) async fn judge(
     else {
         return Ok(Verdict::Unrelated);
     };
-    let previous = welcome::previous_room(tx.vault.db()?, &continues).await?.unwrap_or(continues.previous);
+    let found = welcome::previous_room(tx.vault.db()?, &continues).await?;
+    let (previous, is_vouched) =
+        found.map_or((continues.previous, false), |found| (found.room, found.is_vouched));
     let Some(current) = room::current(tx.vault.db()?, &previous).await? else {
         return later_if_invited(tx, &previous).await;
     };
@@ -120,16 +122,17 @@ pub(crate) async fn judge(
             Verdict::Ask(known, BTreeMap::new())
         });
     }
-    succession.role = role_of(tx, &current, &previous, &inviter).await?.unwrap_or(Role::Member);
+    let role = role_of(tx, &current, &previous, &inviter).await?;
+    succession.role = role.unwrap_or(Role::Member);
     if succession.role < Role::Owner
         && let Some((founder, role)) = acting_owner(tx, &previous, &room).await?
     {
         succession = Succession { founder, role, is_acting: true, ..succession };
     }
-    if is_own && is_active {
+    if is_own && is_active && is_vouched {
         return Ok(Verdict::Follow(succession));
     }
-    Ok(match doubts(tx, &current, &previous, (room, inviter), absent).await? {
+    Ok(match doubts(tx, &current, &previous, (room, role.filter(|_| is_vouched)), absent).await? {
         None => Verdict::Follow(succession),
         Some(_)
             if successors::would_lose(tx.vault.db()?, &current.room, request.room, &succession).await? =>
@@ -186,7 +189,7 @@ async fn doubts(
     tx: &mut ClientTx<'_>,
     current: &RoomRow,
     previous: &RoomId,
-    (mut room, inviter): (Observer, Member),
+    (mut room, mut backer): (Observer, Option<Role>),
     absent: &BTreeSet<AccountId>,
 ) -> Result<Option<BTreeMap<AccountId, Domain>>, ClientError> {
     let (Some(ours), Some(context)) = (
@@ -209,7 +212,7 @@ async fn doubts(
     });
     let is_new_device = lineage::is_new_device(tx, current).await?;
     let rooms = [vec![current.room], lineage::left_rooms(tx.vault.db()?, current).await?].concat();
-    let (mut backer, mut could_follow) = (role_of(tx, current, previous, &inviter).await?, false);
+    let mut could_follow = false;
     loop {
         let theirs = GroupState {
             context: room.context().clone(),

@@ -225,6 +225,8 @@ async fn switch(tx: &mut ClientTx<'_>, from: &RoomRow, to: &RoomRow) -> Result<(
         moved_accounts::tell_founder(tx, &to.room, &account).await?;
     }
     lost_messages::compare(tx, &to.room).await?;
+    // This shows the others that the device has followed. It may be offline again before its leaf is renewed.
+    sent_counts::want_marker(tx.vault.db()?, &to.room, sent_counts::Marker::Always).await?;
     decisions::emit_room_changed(tx, to).await
 }
 

@@ -15,11 +15,12 @@ use crate::model::room_summary::RoomState;
 use crate::vault::Tx;
 use crate::vault::db::sql::SqliteConnection;
 use crate::vault::messages::deferred;
+use crate::vault::messages::order;
 use crate::vault::people::contacts::Relationship;
 use crate::vault::people::requests::{Answer, RequestRow};
 use crate::vault::people::{contacts, requests, revocations};
 use crate::vault::rooms::room::RoomRow;
-use crate::vault::rooms::{joins, members, memberships, room, successors};
+use crate::vault::rooms::{admissions, joins, members, memberships, room, successors};
 
 /// Maximum number of members that the hint of an invitation names.
 const MAX_HINTED: usize = 8;
@@ -105,7 +106,7 @@ pub(crate) async fn take(tx: &mut ClientTx<'_>, welcome: &WelcomeDelivery) -> Re
     if let Some(continues) = &claim.continues
         && continues.room == welcome.room
         && here.is_none()
-        && let Some(previous) = previous_room(tx.vault.db()?, continues).await?
+        && let Some(Previous { room: previous, .. }) = previous_room(tx.vault.db()?, continues).await?
     {
         if let Some(previous) = room::by_id(tx.vault.db()?, &previous).await? {
             // The inviter may have moved the group without knowing of their removal.
@@ -184,27 +185,58 @@ async fn is_followed(db: &mut SqliteConnection, room: &RoomId) -> Result<bool, V
     Ok(room::by_id(db, &succession.previous).await?.is_some())
 }
 
-/// Returns the newest room before a successor that this device has been in, or else one to which it is invited. Hearsay
-/// counts only in a group for which the inviter vouches with another room, because it may name any group.
+/// The room that an invitation continues for this device.
+pub(super) struct Previous {
+    pub(super) room: RoomId,
+    /// Whether the inviter has been in a room of the same chat. Otherwise the inviter may mean another group, and backs nothing.
+    pub(super) is_vouched: bool,
+}
+
+/// Returns the newest room before a successor that this device has been in, or else one to which it is invited. Hearsay may name any
+/// group, so it counts only if it is related to a room in which the inviter has been.
 pub(super) async fn previous_room(
     db: &mut SqliteConnection,
     continues: &Continues,
-) -> Result<Option<RoomId>, VaultError> {
+) -> Result<Option<Previous>, VaultError> {
     let named = continues.ancestors.iter().flat_map(|all| all.iter()).chain([&continues.previous]);
     let named: Vec<RoomId> = named.copied().filter(|room| *room != continues.room).collect();
+    let hearsay = continues.hearsay.as_deref().unwrap_or_default();
+    let is_entered = |room: &RoomId| named.contains(room) && !hearsay.contains(room);
     let (mut known, mut invited) = (Vec::new(), None);
-    for room in named {
-        let is_vouched = !continues.hearsay.as_ref().is_some_and(|hearsay| hearsay.contains(&room));
-        if let Some(row) = room::by_id(db, &room).await? {
-            known.push((room, row.chat));
-            if is_vouched {
-                return Ok(known.into_iter().find(|(_, chat)| *chat == row.chat).map(|(room, _)| room));
+    for room in &named {
+        if let Some(row) = room::by_id(db, room).await? {
+            known.push((*room, row.chat));
+            if is_entered(room) {
+                let newest = known.into_iter().find(|(_, chat)| *chat == row.chat);
+                return Ok(newest.map(|(room, _)| Previous { room, is_vouched: true }));
             }
-        } else if is_vouched {
-            invited = invited.or(requests::by_room(db, &room).await?.map(|_| room));
+        } else if is_entered(room) {
+            invited = invited.or(requests::by_room(db, room).await?.map(|_| *room));
         }
     }
-    Ok(invited)
+    for (room, _) in known {
+        if successors::descent(db, &room).await?.iter().any(is_entered) {
+            return Ok(Some(Previous { room, is_vouched: false }));
+        }
+    }
+    Ok(invited.map(|room| Previous { room, is_vouched: true }))
+}
+
+/// Accepts a contact's invitation if another device of this account has joined by it. Returns whether it did.
+pub(crate) async fn accept_if_admitted(tx: &mut ClientTx<'_>, room: &RoomId) -> Result<bool, ClientError> {
+    let db = tx.vault.db()?;
+    if let Some(request) =
+        requests::by_room(db, room).await?.filter(|request| request.answer == Answer::Asking)
+        && contacts::alias_and_standing(db, &request.account).await?.1 == Relationship::Contact
+        && let Some(welcome) = requests::welcome(db, room).await?
+        && let Ok(decision) = welcome.decided.decision.peek()
+        && admissions::of_room(db, room).await? == Some(order::believed(decision.time, welcome.received))
+    {
+        requests::set_continues(db, room, request.continues.as_ref(), Answer::Accepted).await?;
+        tx.work = true;
+        return Ok(true);
+    }
+    Ok(false)
 }
 
 /// Checks whether this account has provably been in the room before. Then the user has agreed

@@ -16,7 +16,7 @@ use crate::model::moving::ChatNotice;
 use crate::rooms::client_tx::ClientTx;
 use crate::rooms::offers;
 use crate::rooms::offers::Verdict;
-use crate::rooms::{leaving, readmission, room_events};
+use crate::rooms::{leaving, readmission, room_events, welcome};
 use crate::vault::people::contacts::Relationship;
 use crate::vault::people::requests::{Answer, RequestRow};
 use crate::vault::people::{contacts, requests};
@@ -82,11 +82,6 @@ pub(super) async fn admit(
         Verdict::Lost => offers::refuse(&mut tx, &request.room).await?,
         Verdict::Later => requests::clear_offered(tx.vault.db()?, &request.room).await?,
         Verdict::Unrelated | Verdict::Return(_) => {
-            if let Verdict::Return(succession) = &verdict {
-                successors::put(tx.vault.db()?, &request.room, succession, None).await?;
-                leaving::answer_invitation(&mut tx, &succession.previous, request).await?;
-                context.signals.want_work();
-            }
             // Not even a contact's room is joined without a question: it looks like a group that the user knows, or has left.
             let is_blocked = contacts::alias_and_standing(tx.vault.db()?, &request.account).await?.1
                 == Relationship::Blocked;
@@ -97,7 +92,15 @@ pub(super) async fn admit(
                 if is_blocked { Answer::Blocked } else { Answer::Asking },
             )
             .await?;
-            if !is_blocked {
+            let is_accepted = welcome::accept_if_admitted(&mut tx, &request.room).await?;
+            if let Verdict::Return(succession) = &verdict {
+                successors::put(tx.vault.db()?, &request.room, succession, None).await?;
+                if !is_accepted {
+                    leaving::answer_invitation(&mut tx, &succession.previous, request).await?;
+                }
+            }
+            context.signals.want_work();
+            if !is_accepted && !is_blocked {
                 tx.emit(Event::Request(request.shown(0)));
             }
         }

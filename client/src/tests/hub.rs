@@ -379,8 +379,10 @@ impl State {
                         claim.target == invited.account && upload.claim.kid() == claim.device.into()
                     })
                 })
-                // The claim for a successor is later than that for the first room.
-                .max_by_key(|claim| claim.peek().is_ok_and(|claim| claim.continues.is_some()))
+                // A device may have made claims for several rooms. That for a successor names it.
+                .max_by_key(|claim| {
+                    claim.peek().is_ok_and(|claim| claim.continues.is_some_and(|next| next.room == room))
+                })
                 .expect("claimed before");
             let item = Delivery::Welcome(WelcomeDelivery {
                 room,

@@ -7,6 +7,7 @@ use super::group_helpers::{change, member, state};
 use super::hub::Hub;
 use super::successors::four;
 use super::world::{Person, World};
+use crate::identity::verification;
 use crate::rooms::client_tx::ClientTx;
 use crate::rooms::membership::left_behind;
 use crate::vault::rooms::{cards, removal_cards, room};
@@ -111,4 +112,21 @@ async fn no_card_goes_to_somebody_who_is_in_the_successor() {
     let former = room::by_id(db, &room).await.expect("the vault").expect("the room");
     left_behind::send_cards(&mut tx, &former).await.expect("checked");
     assert!(cards::all(tx.vault.db().expect("the vault")).await.expect("the vault").is_empty());
+}
+
+#[tokio::test]
+async fn a_card_is_passed_on_to_the_other_devices_unless_it_is_dated_ahead() {
+    for (delay, copies) in [(30_000, 0), (3_600_000, 2)] {
+        let hub = Hub::new(World::new()).await;
+        let ([_, bob, carol, _], room) = Box::pin(four(&hub)).await;
+        let both = hub.world().next_device(&carol, false).await.context().owner.account.now();
+        let mut tx = carol.context().vault.begin().await.expect("the vault");
+        verification::update_own_account(tx.db().expect("the vault"), &carol.context().owner, &both)
+            .await
+            .expect("her chain");
+        tx.commit().await.expect("the vault");
+        assert_eq!(tell(&bob, &carol, room, clock::now().after(delay)).await, RoomState::Removed);
+        let mut reader = carol.context().vault.read().await.expect("the vault");
+        assert_eq!(cards::all(reader.db().expect("the vault")).await.expect("the vault").len(), copies);
+    }
 }

@@ -95,6 +95,8 @@ async fn a_removal_counts_for_a_member_who_follows_later() {
     assert_eq!(returned(&carol, &room).await, ["dave"]);
     carol.gets(&invitation).await;
     carol.works().await;
+    let lines = events(&carol, &room).await;
+    assert_eq!(lines.iter().filter(|line| matches!(line, RoomEvent::Removed { .. })).count(), 1);
     follow_and_find_dave_in_a_rival(&hub, &alice, &carol, room).await;
 }
 
@@ -374,6 +376,23 @@ async fn an_owner_does_not_back_a_successor_by_passing_on_the_rooms_that_she_has
 }
 
 #[tokio::test]
+async fn false_claims_to_both_an_owner_and_a_member_cause_only_a_question() {
+    let hub = Hub::new(World::new()).await;
+    let ([alice, _, carol, _], room) = Box::pin(four(&hub)).await;
+    let other = group(&hub, &[&alice]).await;
+    let claimed = Continues { previous: other, room, ancestors: List::new(vec![other]).ok(), hearsay: None };
+    let mut tx = carol.context().vault.begin().await.expect("the vault");
+    claimed_ancestors::put(tx.db().expect("the vault"), &claimed).await.expect("stored");
+    tx.commit().await.expect("the vault");
+    alice.client.move_room(&other).await.expect("founded");
+    claim_skipped(&alice, other, room).await;
+    change(&alice, &other, RoomChange::Add { alias: carol.alias().clone() }).await;
+    hub.settle(&[&alice, &carol]).await;
+    let moves = carol.client.room_moves(&room).await.expect("the room");
+    assert_eq!((moves.current_room, moves.offers.len()), (None, 1));
+}
+
+#[tokio::test]
 async fn a_founder_steps_down_although_an_earlier_attempt_was_refused() {
     let hub = Hub::new(World::new()).await;
     let ([_, bob, _, _], room) = Box::pin(four(&hub)).await;
@@ -411,4 +430,24 @@ async fn a_founder_cannot_date_their_own_role() {
     rights::statements::take(&mut tx, &current, (founder, device, time), &said).await.expect("taken");
     let known = decided_rights::all(tx.vault.db().expect("the vault"), &room).await.expect("the vault");
     assert_eq!(known.iter().map(|known| known.right).collect::<Vec<_>>(), [other]);
+}
+
+#[tokio::test]
+async fn an_invitation_that_is_dated_zero_does_not_count_as_accepted_elsewhere() {
+    let hub = Hub::new(World::new()).await;
+    let ([alice, _, _, dave], room) = Box::pin(four(&hub)).await;
+    change(&alice, &room, RoomChange::Remove { member: member(&dave) }).await;
+    hub.settle(&[&alice, &dave]).await;
+    alice.client.move_room(&room).await.expect("founded");
+    change(&alice, &room, RoomChange::Add { alias: dave.alias().clone() }).await;
+    hub.settle(&[&alice]).await;
+    let mut items = hub.take(&dave);
+    for item in &mut items {
+        if let Delivery::Welcome(welcome) = item {
+            welcome.received = Millis(0);
+        }
+    }
+    dave.gets(&items).await;
+    hub.settle(&[&dave]).await;
+    assert_eq!(dave.client.requests().await.expect("the vault").len(), 1);
 }

@@ -195,3 +195,30 @@ fn somebody_whose_first_addition_has_waited_for_a_relay_gets_no_earlier_message_
         world.never_gets("gina", "hello").await;
     });
 }
+
+#[test]
+fn a_newcomer_to_a_room_that_the_owner_has_skipped_comes_along() {
+    story(async |world| {
+        world.add_people("olga@a adam@b carl@c finn@c").await;
+        let group = world.group("olga", "adam carl").await;
+        for name in ["adam", "carl"] {
+            world.change("olga", &group, "admin", name).await;
+        }
+        world.relay("a").kill().await;
+        world.move_group("adam", &group).await;
+        world.wait(60).await;
+        add_finn(world, "adam", &group).await;
+        world.joins("finn", &group).await;
+        world.offline("finn").await;
+        world.relay("b").kill().await;
+        world.move_group("carl", &group).await;
+        world.relay("a").start().await;
+        world.wait(120).await;
+        world.move_group("olga", &group).await;
+        world.relay("b").start().await;
+        world.wait(120).await;
+        world.online("finn").await;
+        world.all_see("olga finn", &group, "olga:owner adam:admin carl:admin finn:member").await;
+        world.all_hear_each_other("olga finn", &group).await;
+    });
+}

@@ -567,3 +567,27 @@ fn somebody_is_told_of_a_lost_removal_although_the_group_has_no_owner_to_heal_it
             .await;
     });
 }
+
+#[test]
+fn new_devices_on_both_sides_learn_of_a_lost_removal_and_one_answer_brings_all_devices_back() {
+    story(async |world| {
+        let group = backed_up_group(world).await;
+        world.recover("ada2", "ada", OldDevices::Keep).await;
+        world.joins("ada2", &group).await;
+        world.offline("ada").await;
+        world.change("ada2", &group, "remove", "mal").await;
+        for name in ["ada2", "ben"] {
+            world.offline(name).await;
+        }
+        world.relay("a").restore().await;
+        world.online("mal").await;
+        world.recover("mal2", "mal", OldDevices::Keep).await;
+        world.joins("mal2", &group).await;
+        world.online("ada2").await;
+        let is = async |state| world["mal2"].state(&group).await == Some(state);
+        world.until("mal2 is told", async || is(RoomState::Removed).await).await;
+        world.change("ada2", &group, "add", "mal").await;
+        world.joins("mal", &group).await;
+        world.until("mal2 is back", async || is(RoomState::Active).await).await;
+    });
+}

@@ -138,6 +138,9 @@ fn nobody_is_missed_if_all_follow_in_time_and_a_late_reader_misses_nobody() {
         world.wait(60).await;
         world.offline("bob").await;
         world.online("eve").await;
+        // She is gone again before her leaf is renewed.
+        world.wait(3).await;
+        world.offline("eve").await;
         world.wait(600).await;
         world.online("bob").await;
         world.wait(10).await;

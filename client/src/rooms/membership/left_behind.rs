@@ -125,7 +125,7 @@ pub(crate) async fn take_card(
         return Ok(());
     };
     if devices::is_active(tx, &sender, &device).await? {
-        return obey_card(tx, room, &sender).await;
+        return obey_card(tx, room, signed, received).await;
     }
     let db = tx.vault.db()?;
     if let Some(home) = team_rule::homes(db, &room).await?.get(&sender) {
@@ -142,7 +142,7 @@ pub(crate) async fn take_waiting_cards(tx: &mut ClientTx<'_>, sender: &AccountId
         if let Some((room, removal)) = check_card(tx, &signed, received).await?
             && devices::is_active(tx, sender, &removal.device).await?
         {
-            obey_card(tx, room, sender).await?;
+            obey_card(tx, room, &signed, received).await?;
         }
     }
     Ok(())
@@ -172,13 +172,25 @@ async fn check_card(
     Ok(None)
 }
 
-async fn obey_card(tx: &mut ClientTx<'_>, mut room: RoomRow, sender: &AccountId) -> Result<(), ClientError> {
-    if room.is_current() {
-        close_on_word_of(tx, &mut room, sender).await?;
-    } else if let Some(mut current) = own_successor(tx, &room).await?
-        && is_alone(tx, &current)
-    {
-        close_on_word_of(tx, &mut current, sender).await?;
+/// Closes the group, and passes the card on, because its sender may not know this account's newest devices.
+async fn obey_card(
+    tx: &mut ClientTx<'_>,
+    room: RoomRow,
+    signed: &Signed<Removal>,
+    received: Millis,
+) -> Result<(), ClientError> {
+    let current = if room.is_current() {
+        Some(room)
+    } else {
+        own_successor(tx, &room).await?.filter(|current| is_alone(tx, current))
+    };
+    let (Some(mut current), Ok(removal)) = (current, signed.peek()) else { return Ok(()) };
+    close_on_word_of(tx, &mut current, &removal.sender).await?;
+    let own = tx.owner.account.now();
+    // The copy is received later, so a date in the future would outweigh an addition in between.
+    if own.devices().len() > 1 && removal.time <= received {
+        moved_accounts::queue_card(tx.vault.db()?, &own, own.home(), &Card::Removal(signed.clone())).await?;
+        tx.work = true;
     }
     Ok(())
 }

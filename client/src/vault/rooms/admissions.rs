@@ -27,10 +27,10 @@ pub(crate) async fn last(db: &mut SqliteConnection, room: &RoomRow) -> Result<Mi
     {
         last = last.max(of_room(db, &former).await?);
     }
-    Ok(last)
+    Ok(last.unwrap_or(Millis(0)))
 }
 
-async fn of_room(db: &mut SqliteConnection, room: &RoomId) -> Result<Millis, VaultError> {
+pub(crate) async fn of_room(db: &mut SqliteConnection, room: &RoomId) -> Result<Option<Millis>, VaultError> {
     let record = records::find(db, &format!("admitted/{room}")).await?;
-    Ok(Millis(record.and_then(|record| record.value?.parse().ok()).unwrap_or(0)))
+    Ok(record.and_then(|record| record.value?.parse().ok()).map(Millis))
 }
