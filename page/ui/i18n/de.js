@@ -668,7 +668,7 @@ export default {
   'notice.readmit.admin.you': 'Sie haben festgelegt: Wer umzieht, muss von einem Admin wieder eingelassen werden',
   'notice.readmit.anyone': '{who} hat festgelegt: Wer umzieht, bleibt in der Gruppe',
   'notice.readmit.anyone.you': 'Sie haben festgelegt: Wer umzieht, bleibt in der Gruppe',
-  'notice.not-arrived': 'Seit dem Umzug der Gruppe nicht gesehen: {who}. Neue Nachrichten bekommt nur, wer mit umzieht.',
+  'notice.not-arrived': 'Seit dem Umzug nicht gesehen: {who}. Neue Nachrichten bekommt nur, wer mit umzieht.',
   'notice.not-followed': '{who} ist nicht mit der Gruppe umgezogen und bekommt keine neuen Nachrichten',
   'notice.removed-is-back': '{who} wurde entfernt und ist seit dem Umzug der Gruppe wieder da',
   'notice.teams': '{who} hat diese Gruppe an {teams} gebunden',
