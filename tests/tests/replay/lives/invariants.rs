@@ -33,7 +33,7 @@ pub(super) async fn check(world: &World, record: &Record) {
 
 /// Somebody who was removed learns of it, at the latest when they write.
 async fn is_told(world: &World, record: &Record, name: &str) {
-    let (device, text) = (&world[name], "anybody there?");
+    let (device, text) = (&world[name], &*format!("does anybody hear {name}?"));
     let chat = Conversation::Room(device.id_of(&record.group).await);
     if device.client.send_texts(&chat, &[text]).await.is_ok() {
         let fault = async || {
