@@ -12,7 +12,9 @@ use crate::rooms::{lineage, owners, rights, team_rule};
 use crate::vault::delivery::sent_counts;
 use crate::vault::rooms::changes::Automatic;
 use crate::vault::rooms::room::RoomRow;
-use crate::vault::rooms::{awaited_members, changes, claimed_ancestors, members, memberships, room};
+use crate::vault::rooms::{
+    awaited_members, changes, claimed_ancestors, members, memberships, room, successors,
+};
 
 /// A member's commit in a room of a group.
 pub(crate) struct Commit<'a> {
@@ -184,7 +186,7 @@ async fn arrive(tx: &mut ClientTx<'_>, room: &RoomRow, account: &AccountId) -> R
         memberships::set_may_return(db, &room.chat, Some(account), false).await?;
     }
     let was_awaited = awaited_members::remove(db, &room.chat, account).await?;
-    if was_awaited {
+    if was_awaited && successors::has_moved(db, &room.room).await? {
         arrivals::expect(tx, &room.room, &[*account]).await?;
     }
     Ok(was_awaited || is_out)
