@@ -259,7 +259,7 @@ pub(super) async fn report_differences(
     tx: &mut ClientTx<'_>,
     from: &RoomRow,
     to: &RoomRow,
-    by: AccountId,
+    (founder, author): (AccountId, Option<AccountId>),
     awaited: &[AccountId],
 ) -> Result<(), ClientError> {
     let mut snapshots = Vec::new();
@@ -284,9 +284,10 @@ pub(super) async fn report_differences(
         }
     }
     // A founder who is an owner only until the owners have arrived is no news.
-    let is_acting = snapshots[1].context.owners.len() > 1 && snapshots[1].context.role(&by) == Role::Owner;
+    let is_acting =
+        snapshots[1].context.owners.len() > 1 && snapshots[1].context.role(&founder) == Role::Owner;
     let is_news = |told: &RoomEvent| match told {
-        RoomEvent::Role { account, .. } => !is_acting || *account != by,
+        RoomEvent::Role { account, .. } => !is_acting || *account != founder,
         // The founder has missed the ban, and its author repeats it.
         RoomEvent::Unbanned { .. } => false,
         _ => true,
@@ -295,7 +296,8 @@ pub(super) async fn report_differences(
     let left =
         known.filter(|known| known.state == MembershipState::Left).map(|known| known.account).collect();
     // What the founder has missed differs too, although nobody has undone it.
-    let author = decided_rights::missed(tx.vault.db()?, &to.chat).await?.is_empty().then_some(by);
+    let missed = decided_rights::missed(tx.vault.db()?, &to.chat).await?;
+    let author = author.filter(|_| missed.is_empty());
     for told in room_news(author, &snapshots[0], &snapshots[1], &left).into_iter().filter(is_news) {
         room_events::put(tx, &to.room, author, &told, EventTime::Decided(None)).await?;
     }

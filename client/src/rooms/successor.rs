@@ -197,7 +197,8 @@ async fn switch(tx: &mut ClientTx<'_>, from: &RoomRow, to: &RoomRow) -> Result<(
     invite_links::list_again(tx.vault.db()?, Some(&to.chat)).await?;
     end_reentries(tx, from, to).await?;
     let is_merged = succession.as_ref().is_some_and(|succession| succession.keeps_chat);
-    let by = succession.filter(|_| !is_withdrawn).map_or(own, |succession| succession.founder);
+    let recorded = succession.filter(|_| !is_withdrawn).map(|succession| succession.founder);
+    let by = recorded.map_or(own, |recorded| founder_by_leaf(tx, to).unwrap_or(recorded));
     if is_inherited {
         room_events::put_notice(tx, &to.room, ChatNotice::Inherited { account: by }).await?;
     }
@@ -207,7 +208,9 @@ async fn switch(tx: &mut ClientTx<'_>, from: &RoomRow, to: &RoomRow) -> Result<(
     }
     // The founder has not made the changes since the backup, and a merged chat has the lines of both rooms.
     if !is_outdated && !is_merged {
-        after_commit::report_differences(tx, from, to, by, &awaited).await?;
+        // If somebody else has invited this device, anybody may have made the differences.
+        let author = recorded.is_none_or(|recorded| recorded == by).then_some(by);
+        after_commit::report_differences(tx, from, to, (by, author), &awaited).await?;
         if !is_withdrawn {
             membership::arrivals::expect_invited(tx, from, to, &awaited).await?;
         }
@@ -228,6 +231,15 @@ async fn switch(tx: &mut ClientTx<'_>, from: &RoomRow, to: &RoomRow) -> Result<(
     // This shows the others that the device has followed. It may be offline again before its leaf is renewed.
     sent_counts::want_marker(tx.vault.db()?, &to.room, sent_counts::Marker::Always).await?;
     decisions::emit_room_changed(tx, to).await
+}
+
+/// Returns the account that has founded a room, for display: the record of a successor may only name the inviter. A founder has the
+/// first leaf. MLS gives a free leaf to the next device, so the account must also fit the room's hub and rank.
+fn founder_by_leaf(tx: &mut ClientTx<'_>, room: &RoomRow) -> Option<AccountId> {
+    let (own, (state, _)) = (tx.owner.device.device_id(), tx.vault.room(&room.room).ok()?);
+    let first = state.members().into_iter().next()?.member;
+    let fits = first.home == room.hub && state.context().role(&first.account) >= successors::rank(&room.room);
+    (first.leaf == 0 && first.device != own && fits).then_some(first.account)
 }
 
 /// Ends the attempts to enter a chat. An owner's planned move stays while an offer is open, unless this device has founded the new room.

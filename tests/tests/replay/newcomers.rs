@@ -222,3 +222,25 @@ fn a_newcomer_to_a_room_that_the_owner_has_skipped_comes_along() {
         world.all_hear_each_other("olga finn", &group).await;
     });
 }
+
+#[test]
+fn a_newcomer_sees_who_has_moved_the_group_although_somebody_else_invites_them() {
+    story(async |world| {
+        world.add_people("olga@a adam@b finn@b").await;
+        let group = world.group("olga", "adam").await;
+        world.change("olga", &group, "admin", "adam").await;
+        world.relay("a").kill().await;
+        world.move_group("adam", &group).await;
+        add_finn(world, "adam", &group).await;
+        world.joins("finn", &group).await;
+        world.relay("b").kill().await;
+        world.relay("a").start().await;
+        world.move_group("olga", &group).await;
+        world.relay("b").start().await;
+        world.wait(300).await;
+        world.all_hear_each_other("olga finn", &group).await;
+        let chat = Conversation::Room(world["finn"].id_of(&group).await);
+        assert_eq!(world["finn"].count_lines(&chat, "olga@a.localhost moved").await, 1);
+        assert_eq!(world["finn"].count_lines(&chat, "adam@b.localhost moved").await, 0);
+    });
+}
