@@ -16,7 +16,9 @@ use crate::rooms::client_tx::ClientTx;
 use crate::rooms::lost_messages;
 use crate::rooms::membership::arrivals;
 use crate::rooms::rights;
-use crate::vault::rooms::{changes, claimed_ancestors, decided_rights, room, roster_checks, successors};
+use crate::vault::rooms::{
+    changes, claimed_ancestors, decided_rights, expected_arrivals, room, roster_checks, successors,
+};
 use crate::{ChangeState, RoomChange, Who, clock};
 
 /// Returns a group of Alice, in which Bob is an admin. Carol and Dave are members.
@@ -450,4 +452,23 @@ async fn an_invitation_that_is_dated_zero_does_not_count_as_accepted_elsewhere()
     dave.gets(&items).await;
     hub.settle(&[&dave]).await;
     assert_eq!(dave.client.requests().await.expect("the vault").len(), 1);
+}
+
+#[tokio::test]
+async fn members_who_were_seen_invited_are_missed_without_waiting_for_any_leaf_renewal() {
+    let hub = Hub::new(World::new()).await;
+    let ([alice, bob, _, _], room) = Box::pin(four(&hub)).await;
+    alice.client.move_room(&room).await.expect("founded");
+    hub.settle(&[&alice]).await;
+    let mut tx = ClientTx::begin(alice.context()).await.expect("the vault");
+    let (db, bob) = (tx.vault.db().expect("the vault"), bob.context().owner.account.id());
+    let (current, later) = (room::current_id(db, &room).await.expect("the vault"), tx.now.after(3_600_000));
+    expected_arrivals::remove(db, &current, &bob).await.expect("removed");
+    expected_arrivals::put(db, &current, &bob, later).await.expect("stored");
+
+    tx.now = tx.now.after(4 * 60_000);
+    arrivals::show_overdue(&mut tx).await.expect("checked");
+    let expected = expected_arrivals::rooms(tx.vault.db().expect("the vault")).await.expect("the vault");
+    assert_eq!(expected, [(current, later)]);
+    assert_eq!(tx.commit().await.expect("the vault").0.len(), 1);
 }

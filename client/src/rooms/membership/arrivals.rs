@@ -27,18 +27,29 @@ pub(crate) async fn expect_invited(
     let before: BTreeSet<_> = before.iter().map(|member| &member.row.account).chain(awaited).collect();
     let invited = members::list(tx.vault.db()?, &to.room).await?.into_iter().map(|member| member.row.account);
     let invited: Vec<_> = invited.filter(|account| before.contains(account)).collect();
-    expect(tx, &to.room, &invited).await
+    // A device from a backup may have no state of the room yet.
+    let Ok(leaves) = tx.vault.room(&to.room).map(|(state, _)| state.members().len()) else { return Ok(()) };
+    // Markers from before this device's invitation are unreadable, so a renewed leaf may be the only sign of these members.
+    let renewal = if to.first_epoch.0 > 1 { leaf_renewal::longest_delay(leaves) } else { 0 };
+    expect_within(tx, &to.room, &invited, FOLLOW_MS + renewal).await
 }
 
-/// Starts to wait for a sign from members who were invited to a successor.
+/// Starts to wait for the markers of members whom this device has seen invited to a successor.
 pub(super) async fn expect(
     tx: &mut ClientTx<'_>,
     room: &RoomId,
     accounts: &[AccountId],
 ) -> Result<(), ClientError> {
-    // A device from a backup may have no state of the room yet.
-    let Ok(leaves) = tx.vault.room(room).map(|(state, _)| state.members().len()) else { return Ok(()) };
-    let (own, due) = (tx.owner.account.id(), tx.now.after(FOLLOW_MS + leaf_renewal::longest_delay(leaves)));
+    expect_within(tx, room, accounts, FOLLOW_MS).await
+}
+
+async fn expect_within(
+    tx: &mut ClientTx<'_>,
+    room: &RoomId,
+    accounts: &[AccountId],
+    delay: u64,
+) -> Result<(), ClientError> {
+    let (own, due) = (tx.owner.account.id(), tx.now.after(delay));
     for account in accounts.iter().filter(|account| **account != own) {
         expected_arrivals::put(tx.vault.db()?, room, account, due).await?;
         tx.work = true;
@@ -52,7 +63,7 @@ pub(crate) async fn show_overdue(tx: &mut ClientTx<'_>) -> Result<(), ClientErro
         if due > tx.now {
             continue;
         }
-        let expected = expected_arrivals::take(tx.vault.db()?, &id).await?;
+        let expected = expected_arrivals::take(tx.vault.db()?, &id, tx.now).await?;
         let room =
             room::by_id(tx.vault.db()?, &id).await?.filter(|room| room.is_current() && room.is_in_use());
         let Some(room) = room else { continue };
