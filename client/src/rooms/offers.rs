@@ -37,6 +37,9 @@ pub(crate) enum Verdict {
     Return(Succession),
     /// It would not be followed without a question, and has lost against the current room.
     Lost,
+    /// Only these accounts have entered its room, and none of them belongs to the group. It is kept, because this device may yet learn
+    /// that they were added again.
+    Outsiders(BTreeSet<AccountId>),
     /// It cannot be judged yet, and the user is not asked.
     Later,
     /// It is an invitation like any other.
@@ -92,10 +95,9 @@ pub(crate) async fn judge(
     let is_own = founder == tx.owner.account.id();
     if !is_own
         && memberships::is_out(tx.vault.db()?, &current.chat, &founder).await?
-        && !has_member(tx, &current, &welcome).await?
+        && let Some(entered) = only_outsiders(tx, &current, &welcome).await?
     {
-        // The invitation is kept, because this device may yet learn that they were added again.
-        return Ok(Verdict::Later);
+        return Ok(Verdict::Outsiders(entered.into_iter().chain([founder]).collect()));
     }
     if roster_checks::find_suspect(tx.vault.db()?, &current.room)
         .await?
@@ -143,13 +145,13 @@ pub(crate) async fn judge(
     })
 }
 
-/// Checks whether somebody who belongs to the group has entered the room of an invitation, before it or since.
-async fn has_member(
+/// Returns who has entered the room of an invitation, before it or since, unless one of them belongs to the group.
+async fn only_outsiders(
     tx: &mut ClientTx<'_>,
     current: &RoomRow,
     welcome: &WelcomeDelivery,
-) -> Result<bool, ClientError> {
-    let Ok(mut room) = Observer::from_group_info(&welcome.group_info) else { return Ok(false) };
+) -> Result<Option<Vec<AccountId>>, ClientError> {
+    let Ok(mut room) = Observer::from_group_info(&welcome.group_info) else { return Ok(Some(Vec::new())) };
     for held in deferred::next(tx.vault.db()?, &welcome.room, 0, MAX_ITEMS).await? {
         if let Delivery::Decided(delivery) = held.item
             && room.judge(&delivery.decided.commit).is_ok_and(|commit| room.apply(commit).is_err())
@@ -157,12 +159,14 @@ async fn has_member(
             break;
         }
     }
-    for leaf in room.members().into_iter().map(|leaf| leaf.member) {
-        if room.has_acted(leaf.leaf) && memberships::belongs(tx.vault.db()?, current, &leaf.account).await? {
-            return Ok(true);
+    let leaves = room.members().into_iter().map(|leaf| leaf.member);
+    let entered: Vec<_> = leaves.filter(|leaf| room.has_acted(leaf.leaf)).map(|leaf| leaf.account).collect();
+    for account in &entered {
+        if memberships::belongs(tx.vault.db()?, current, account).await? {
+            return Ok(None);
         }
     }
-    Ok(false)
+    Ok(Some(entered))
 }
 
 /// Returns the founder of a successor and their former role, if they are an owner only because a room needs one.

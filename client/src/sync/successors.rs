@@ -14,6 +14,7 @@ use crate::identity::verification;
 use crate::model::event::Event;
 use crate::model::moving::ChatNotice;
 use crate::rooms::client_tx::ClientTx;
+use crate::rooms::membership::left_behind;
 use crate::rooms::offers;
 use crate::rooms::offers::Verdict;
 use crate::rooms::{leaving, readmission, room_events, welcome};
@@ -80,6 +81,10 @@ pub(super) async fn admit(
             }
         }
         Verdict::Lost => offers::refuse(&mut tx, &request.room).await?,
+        Verdict::Outsiders(entered) => {
+            requests::clear_offered(tx.vault.db()?, &request.room).await?;
+            left_behind::tell_outsiders(&mut tx, request, entered).await?;
+        }
         Verdict::Later => requests::clear_offered(tx.vault.db()?, &request.room).await?,
         Verdict::Unrelated | Verdict::Return(_) => {
             // Not even a contact's room is joined without a question: it looks like a group that the user knows, or has left.

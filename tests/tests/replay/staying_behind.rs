@@ -177,3 +177,23 @@ fn a_late_follower_does_not_miss_a_newcomer_who_has_not_accepted() {
         assert_eq!(world["bob"].count_lines(&Conversation::Room(group), "no sign of").await, 0);
     });
 }
+
+#[test]
+fn removed_people_who_have_only_each_other_in_a_successor_are_told() {
+    story(async |world| {
+        world.add_people("olga@a cara@b dave@c").await;
+        let group = world.group("olga", "cara dave").await;
+        world.cut("a", "c");
+        for name in ["cara", "dave"] {
+            world.change("olga", &group, "remove", name).await;
+        }
+        world.move_group("dave", &group).await;
+        world.joins("cara", &group).await;
+        world.wait(30).await;
+        world.restore_links();
+        for name in ["cara", "dave"] {
+            let is_told = async || world[name].state(&group).await == Some(RoomState::Removed);
+            world.until(format_args!("{name} is told"), is_told).await;
+        }
+    });
+}

@@ -1,11 +1,13 @@
 //! Tells removed people who stay behind in a former room, because they would go on writing there unheard.
 
+use std::collections::BTreeSet;
+
 use posthouse_crypto::verify;
 use posthouse_spec::card::{Card, Removal};
 use posthouse_spec::content::Unread;
 use posthouse_spec::limits::RETENTION_MS;
 use posthouse_spec::room::{Membership, MembershipState, Role};
-use posthouse_spec::{AccountId, Millis, PublicKey, Signed};
+use posthouse_spec::{AccountId, Epoch, Millis, PublicKey, Signed};
 
 use super::{arrivals, rules};
 use crate::error::ClientError;
@@ -14,6 +16,7 @@ use crate::model::room_summary::RoomState;
 use crate::rooms::client_tx::ClientTx;
 use crate::rooms::{closed, devices, moved_accounts, owners, room_events, team_rule};
 use crate::vault::messages::order::EventTime;
+use crate::vault::people::requests::RequestRow;
 use crate::vault::people::{deleted_accounts, wanted_chains};
 use crate::vault::rooms::room::RoomRow;
 use crate::vault::rooms::{admissions, members, memberships, removal_cards, room, roster_checks, successors};
@@ -77,6 +80,27 @@ pub(crate) async fn send_card(
         moved_accounts::queue_card(tx.vault.db()?, &chain, chain.home(), &Card::Removal(key.sign(&removal)))
             .await?;
         tx.work = true;
+    }
+    Ok(())
+}
+
+/// Sends one card to each removed person who has `entered` a successor that no member follows.
+pub(crate) async fn tell_outsiders(
+    tx: &mut ClientTx<'_>,
+    offer: &RequestRow,
+    entered: &BTreeSet<AccountId>,
+) -> Result<(), ClientError> {
+    // The mailbox may still have a later addition.
+    let Some(previous) = offer.continues.filter(|_| tx.is_live()) else { return Ok(()) };
+    let Some(mut room) = room::by_id(tx.vault.db()?, &previous).await? else { return Ok(()) };
+    if entered.len() > 1 {
+        // A card for the previous room closes the successor only while its founder is alone there.
+        room = RoomRow { room: offer.room, first_epoch: Epoch(u64::MAX), ..room };
+    }
+    let told = removal_cards::recipients(tx.vault.db()?, &room.room).await?;
+    for account in entered.iter().filter(|account| !told.contains(account)) {
+        let as_of = (*account != offer.account).then(|| tx.time());
+        send_card(tx, &room, account, as_of).await?;
     }
     Ok(())
 }
