@@ -32,7 +32,8 @@ export function subtitleOf(chat, {typing, isOnline}) {
   if (chat.imported) return t('import.chat');
   if (!isOnline) return t('chat.offline');
   if (chat.is_self) return t('self.about');
-  if (chat.kind !== 'direct') return t('group.members', {n: chat.members});
+  // A device that has never been in a group knows no members.
+  if (chat.kind !== 'direct') return chat.members > 0 ? t('group.members', {n: chat.members}) : '';
   if (chat.isHere) return t('chat.online');
   if (chat.last_seen) return t('chat.seen', {time: formatShort(chat.last_seen)});
   return chat.shown.address ? '' : (chat.alias ?? '');

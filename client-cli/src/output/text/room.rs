@@ -48,9 +48,10 @@ fn about(room: &RoomSummary, style: Style) -> String {
         notes.push(style.yellow(&format!("{} unread", room.unread)));
     }
     if room.kind != RoomKind::Direct {
-        let kind = if room.kind == RoomKind::Announcement { ", announcements" } else { "" };
-        let people = if room.members == 1 { "person" } else { "people" };
-        notes.push(format!("{} {people}{kind}", room.members));
+        notes.extend(size(room.members));
+    }
+    if room.kind == RoomKind::Announcement {
+        notes.push("announcements".to_owned());
     }
     let marks = [
         (room.marked_unread, "marked as unread"),
@@ -78,6 +79,11 @@ fn about(room: &RoomSummary, style: Style) -> String {
         RoomState::Removed => notes.push(style.dim(&format!("you were removed{reason}"))),
     }
     notes.join(", ")
+}
+
+/// Returns the size of a group. A device that has never been in the group knows no members.
+fn size(members: u64) -> Option<String> {
+    (members > 0).then(|| format!("{members} {}", if members == 1 { "person" } else { "people" }))
 }
 
 fn foot(room: &RoomSummary, style: Style) -> String {
@@ -205,6 +211,11 @@ mod tests {
     use posthouse_spec::RoomId;
 
     use super::*;
+
+    #[test]
+    fn a_group_whose_members_are_unknown_is_not_shown_as_empty() {
+        assert_eq!([0, 1, 2].map(size), [None, Some("1 person".to_owned()), Some("2 people".to_owned())]);
+    }
 
     #[test]
     fn a_change_says_what_became_of_it_and_why() {
