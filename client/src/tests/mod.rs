@@ -1,5 +1,6 @@
 //! Tests of the client without a relay: real vaults and real MLS. The test acts as relay and hub.
 
+mod arrivals;
 mod backup;
 mod commit_plan;
 mod connection_timeouts;

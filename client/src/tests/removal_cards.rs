@@ -116,17 +116,21 @@ async fn no_card_goes_to_somebody_who_is_in_the_successor() {
 
 #[tokio::test]
 async fn a_card_is_passed_on_to_the_other_devices_unless_it_is_dated_ahead() {
-    for (delay, copies) in [(30_000, 0), (3_600_000, 2)] {
+    for (delay, has_moved, copies) in [(30_000, false, 0), (3_600_000, false, 2), (3_600_000, true, 2)] {
         let hub = Hub::new(World::new()).await;
-        let ([_, bob, carol, _], room) = Box::pin(four(&hub)).await;
-        let both = hub.world().next_device(&carol, false).await.context().owner.account.now();
-        let mut tx = carol.context().vault.begin().await.expect("the vault");
-        verification::update_own_account(tx.db().expect("the vault"), &carol.context().owner, &both)
+        let ([alice, bob, _, _], room) = Box::pin(four(&hub)).await;
+        let both = hub.world().next_device(&bob, false).await.context().owner.account.now();
+        let mut tx = bob.context().vault.begin().await.expect("the vault");
+        verification::update_own_account(tx.db().expect("the vault"), &bob.context().owner, &both)
             .await
-            .expect("her chain");
+            .expect("his chain");
         tx.commit().await.expect("the vault");
-        assert_eq!(tell(&bob, &carol, room, clock::now().after(delay)).await, RoomState::Removed);
-        let mut reader = carol.context().vault.read().await.expect("the vault");
+        if has_moved {
+            bob.client.move_room(&room).await.expect("founded");
+        }
+        tell(&alice, &bob, room, clock::now().after(delay)).await;
+        assert_eq!(state(&bob, &room).await, RoomState::Removed);
+        let mut reader = bob.context().vault.read().await.expect("the vault");
         assert_eq!(cards::all(reader.db().expect("the vault")).await.expect("the vault").len(), copies);
     }
 }

@@ -4,7 +4,7 @@ use posthouse_spec::account::Continues;
 use posthouse_spec::cbor::List;
 use posthouse_spec::client::Delivery;
 use posthouse_spec::content::Unread;
-use posthouse_spec::room::Role;
+use posthouse_spec::room::{Membership, MembershipState, Role};
 use posthouse_spec::{Millis, RoomId};
 
 use super::group_helpers::{change, events, group, member, says};
@@ -14,10 +14,12 @@ use crate::model::right::Right;
 use crate::model::room::RoomEvent;
 use crate::rooms::client_tx::ClientTx;
 use crate::rooms::lost_messages;
-use crate::rooms::membership::arrivals;
+use crate::rooms::offers::{self, Verdict};
 use crate::rooms::rights;
+use crate::vault::messages::order;
+use crate::vault::people::requests;
 use crate::vault::rooms::{
-    changes, claimed_ancestors, decided_rights, expected_arrivals, room, roster_checks, successors,
+    admissions, cards, changes, claimed_ancestors, decided_rights, memberships, room, successors,
 };
 use crate::{ChangeState, RoomChange, Who, clock};
 
@@ -303,6 +305,15 @@ async fn an_owner_does_not_back_a_successor_by_passing_on_what_her_invitation_ha
     claimed_ancestors::put(tx.vault.db().expect("the vault"), &claimed).await.expect("stored");
     tx.commit().await.expect("the vault");
     change(&alice, &other, RoomChange::Add { alias: carol.alias().clone() }).await;
+    hub.settle(&[&alice]).await;
+    carol.gets(&hub.take(&carol)).await;
+    // The invitation is judged if it also names a room to which Carol was invited when it arrived.
+    let mut tx = ClientTx::begin(carol.context()).await.expect("the vault");
+    let request = requests::by_room(tx.vault.db().expect("the vault"), &other).await.expect("the vault");
+    let verdict =
+        offers::judge(&mut tx, &request.expect("she is invited"), &[].into()).await.expect("judged");
+    assert!(matches!(verdict, Verdict::Ask(..)));
+    tx.commit().await.expect("the vault");
     hub.settle(&[&alice, &carol]).await;
     assert_eq!(carol.client.room_moves(&room).await.expect("the room").current_room, None);
     assert_eq!(carol.client.members(&other).await.expect("she has joined").len(), 2);
@@ -334,26 +345,6 @@ async fn going_back_from_a_move_does_not_undo_the_move_of_a_group_that_it_claims
     claim_skipped(&carol, other, moved).await;
     assert!(carol.client.decline_room_move(&other).await.is_err());
     assert_eq!(current().await, Some(moved));
-}
-
-#[tokio::test]
-async fn nobody_is_missed_while_the_items_of_a_successor_wait_for_a_comparison() {
-    let hub = Hub::new(World::new()).await;
-    let ([alice, _, _, _], room) = Box::pin(four(&hub)).await;
-    alice.client.move_room(&room).await.expect("founded");
-    hub.settle(&[&alice]).await;
-    for (hours, is_suspect) in [(1, true), (2, false)] {
-        let mut tx = ClientTx::begin(alice.context()).await.expect("the vault");
-        let db = tx.vault.db().expect("the vault");
-        let current = room::current_id(db, &room).await.expect("the vault");
-        roster_checks::end_suspicion(db, &current).await.expect("stored");
-        if is_suspect {
-            roster_checks::suspect(db, Some(&current), clock::now()).await.expect("stored");
-        }
-        tx.now = tx.now.after(hours * 3_600_000);
-        arrivals::show_overdue(&mut tx).await.expect("checked");
-        assert_eq!(tx.commit().await.expect("the vault").0.len(), usize::from(!is_suspect));
-    }
 }
 
 #[tokio::test]
@@ -455,20 +446,57 @@ async fn an_invitation_that_is_dated_zero_does_not_count_as_accepted_elsewhere()
 }
 
 #[tokio::test]
-async fn members_who_were_seen_invited_are_missed_without_waiting_for_any_leaf_renewal() {
+async fn a_device_does_not_repeat_a_leave_if_another_one_has_accepted_the_invitation() {
+    for is_accepted in [false, true] {
+        let hub = Hub::new(World::new()).await;
+        let ([alice, _, _, dave], room) = Box::pin(four(&hub)).await;
+        dave.client.leave(&room).await.expect("left");
+        hub.settle(&[&dave, &alice]).await;
+        alice.client.move_room(&room).await.expect("founded");
+        change(&alice, &room, RoomChange::Add { alias: dave.alias().clone() }).await;
+        hub.settle(&[&alice]).await;
+        let items = hub.take(&dave);
+        for item in items.iter().filter(|_| is_accepted) {
+            let Delivery::Welcome(welcome) = item else { continue };
+            let time =
+                order::believed(welcome.decided.decision.peek().expect("a decision").time, welcome.received);
+            let mut tx = dave.context().vault.begin().await.expect("the vault");
+            admissions::put(tx.db().expect("the vault"), &welcome.room, time, time).await.expect("stored");
+            tx.commit().await.expect("the vault");
+        }
+        dave.gets(&items).await;
+        dave.works().await;
+        let mut reader = dave.context().vault.read().await.expect("the vault");
+        let queued = cards::all(reader.db().expect("the vault")).await.expect("the vault");
+        let has_answered = !queued.is_empty() || hub.asked().iter().any(|request| request.contains("card"));
+        assert_eq!(has_answered, !is_accepted);
+    }
+}
+
+#[tokio::test]
+async fn a_losing_room_lifts_no_removal_by_claiming_to_have_skipped_a_room_of_another_group() {
     let hub = Hub::new(World::new()).await;
-    let ([alice, bob, _, _], room) = Box::pin(four(&hub)).await;
+    let ([alice, bob, carol, dave], room) = Box::pin(four(&hub)).await;
+    let other = group(&hub, &[&alice, &carol, &dave]).await;
+    change(&alice, &other, RoomChange::Role { member: member(&dave), role: Role::Admin }).await;
+    hub.settle(&[&alice, &carol, &dave]).await;
+    for (founder, group) in [(&dave, other), (&bob, room)] {
+        founder.client.move_room(&group).await.expect("founded");
+        hub.settle(&[founder, &carol]).await;
+    }
+    let foreign = carol.client.room_moves(&other).await.expect("the room").current_room;
+    let loser = claim_skipped(&carol, room, foreign.expect("she has followed")).await;
+    // As if Dave had removed Bob at a time when he had the right.
+    let [account, source] = [&bob, &dave].map(|person| person.context().owner.account.id());
+    let removal = Membership { account, state: MembershipState::Removed, time: clock::now() };
+    let mut tx = carol.context().vault.begin().await.expect("the vault");
+    memberships::put(tx.db().expect("the vault"), &room, &removal, Some(&source)).await.expect("stored");
+    tx.commit().await.expect("the vault");
+
+    hub.take(&alice);
     alice.client.move_room(&room).await.expect("founded");
     hub.settle(&[&alice]).await;
-    let mut tx = ClientTx::begin(alice.context()).await.expect("the vault");
-    let (db, bob) = (tx.vault.db().expect("the vault"), bob.context().owner.account.id());
-    let (current, later) = (room::current_id(db, &room).await.expect("the vault"), tx.now.after(3_600_000));
-    expected_arrivals::remove(db, &current, &bob).await.expect("removed");
-    expected_arrivals::put(db, &current, &bob, later).await.expect("stored");
-
-    tx.now = tx.now.after(4 * 60_000);
-    arrivals::show_overdue(&mut tx).await.expect("checked");
-    let expected = expected_arrivals::rooms(tx.vault.db().expect("the vault")).await.expect("the vault");
-    assert_eq!(expected, [(current, later)]);
-    assert_eq!(tx.commit().await.expect("the vault").0.len(), 1);
+    hub.settle(&[&carol]).await;
+    assert_ne!(carol.client.room_moves(&room).await.expect("the room").current_room, Some(loser));
+    assert_eq!(returned(&carol, &room).await, ["bob"]);
 }
