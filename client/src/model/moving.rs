@@ -199,6 +199,11 @@ pub enum ChatNotice {
         /// Their addresses.
         aliases: Vec<Alias>,
     },
+    /// The group continues at another hub, and this device cannot tell who has moved it.
+    HubChanged {
+        /// The new hub.
+        hub: Domain,
+    },
     /// A notice of a newer version.
     #[serde(other)]
     Unknown,
@@ -240,6 +245,7 @@ impl ChatNotice {
             Self::AccountMoved { .. }
             | Self::AddressTwice { .. }
             | Self::NotArrived { .. }
+            | Self::HubChanged { .. }
             | Self::Ownerless
             | Self::Unknown => None,
         }
@@ -254,6 +260,7 @@ impl ChatNotice {
         match self {
             Self::AccountMoved { from, to } => format!("{from} is now {to}"),
             Self::GroupMoved { hub, .. } => format!("{who} moved this group to {hub}"),
+            Self::HubChanged { hub } => format!("this group has moved to {hub}"),
             Self::MoveOffered { hub, .. } => {
                 format!("{who} wants to continue this group at {hub}, and may become an owner")
             }

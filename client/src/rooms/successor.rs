@@ -198,18 +198,23 @@ async fn switch(tx: &mut ClientTx<'_>, from: &RoomRow, to: &RoomRow) -> Result<(
     end_reentries(tx, from, to).await?;
     let is_merged = succession.as_ref().is_some_and(|succession| succession.keeps_chat);
     let recorded = succession.filter(|_| !is_withdrawn).map(|succession| succession.founder);
-    let by = recorded.map_or(own, |recorded| founder_by_leaf(tx, to).unwrap_or(recorded));
+    let founder = recorded.map_or(Some(own), |recorded| shown_founder(tx, to, recorded));
+    let recorded = recorded.unwrap_or(own);
+    let by = founder.unwrap_or(recorded);
     if is_inherited {
         room_events::put_notice(tx, &to.room, ChatNotice::Inherited { account: by }).await?;
     }
     if !is_inherited || from.hub != to.hub {
-        room_events::put_notice(tx, &to.room, ChatNotice::GroupMoved { account: by, hub: to.hub.clone() })
-            .await?;
+        let notice = match founder {
+            Some(account) => ChatNotice::GroupMoved { account, hub: to.hub.clone() },
+            None => ChatNotice::HubChanged { hub: to.hub.clone() },
+        };
+        room_events::put_notice(tx, &to.room, notice).await?;
     }
     // The founder has not made the changes since the backup, and a merged chat has the lines of both rooms.
     if !is_outdated && !is_merged {
         // If somebody else has invited this device, anybody may have made the differences.
-        let author = recorded.is_none_or(|recorded| recorded == by).then_some(by);
+        let author = founder.filter(|founder| *founder == recorded);
         after_commit::report_differences(tx, from, to, (by, author), &awaited).await?;
         if !is_withdrawn {
             membership::arrivals::expect_invited(tx, from, to, &awaited).await?;
@@ -233,13 +238,17 @@ async fn switch(tx: &mut ClientTx<'_>, from: &RoomRow, to: &RoomRow) -> Result<(
     decisions::emit_room_changed(tx, to).await
 }
 
-/// Returns the account that has founded a room, for display: the record of a successor may only name the inviter. A founder has the
-/// first leaf. MLS gives a free leaf to the next device, so the account must also fit the room's hub and rank.
-fn founder_by_leaf(tx: &mut ClientTx<'_>, room: &RoomRow) -> Option<AccountId> {
-    let (own, (state, _)) = (tx.owner.device.device_id(), tx.vault.room(&room.room).ok()?);
+/// Returns the founder of a room for display, unless their device has left it. The `recorded` founder may only be the inviter.
+///
+/// A founder has the first leaf. MLS gives a free leaf to the next device, so its account must also fit the room's hub and rank.
+fn shown_founder(tx: &mut ClientTx<'_>, room: &RoomRow, recorded: AccountId) -> Option<AccountId> {
+    let own = tx.owner.device.device_id();
+    // A device from a backup may have no state of the room yet.
+    let Ok((state, _)) = tx.vault.room(&room.room) else { return Some(recorded) };
     let first = state.members().into_iter().next()?.member;
-    let fits = first.home == room.hub && state.context().role(&first.account) >= successors::rank(&room.room);
-    (first.leaf == 0 && first.device != own && fits).then_some(first.account)
+    let fits = first.account == recorded
+        || first.device != own && state.context().role(&first.account) >= successors::rank(&room.room);
+    (first.leaf == 0 && first.home == room.hub && fits).then_some(first.account)
 }
 
 /// Ends the attempts to enter a chat. An owner's planned move stays while an offer is open, unless this device has founded the new room.

@@ -641,6 +641,7 @@ export default {
   'notice.forked.decided.you': 'Es gab zwei Listen Ihrer Geräte. Es gilt die mit den 24 Wörtern bestätigte.',
   'notice.forked.you':
     'Es gibt zwei Listen Ihrer Geräte; vielleicht wurde eines gestohlen. Kein Gerät kommt hinzu, bis Sie eines mit den 24 Wörtern entfernen.',
+  'notice.hub-changed': 'Diese Gruppe wurde nach {hub} verlegt',
   'notice.group-moved': '{who} hat diese Gruppe nach {hub} verlegt',
   'notice.group-moved.you': 'Sie haben diese Gruppe nach {hub} verlegt',
   'notice.inherited': 'Diese Gruppe hatte keinen Eigentümer mehr, daher hat {who} sie übernommen',

@@ -615,6 +615,7 @@ export default {
     'There were two lists of your devices. The one that was confirmed with the 24 words counts.',
   'notice.forked.you':
     'There are two lists of your devices, so one may be stolen. No device is added until you remove one with the 24 words.',
+  'notice.hub-changed': 'This group has moved to {hub}',
   'notice.group-moved': '{who} moved this group to {hub}',
   'notice.group-moved.you': 'You moved this group to {hub}',
   'notice.inherited': 'This group had no owner left, so {who} took it over',

@@ -83,6 +83,8 @@ export function noticeText(notice, shown, ownAccount) {
       return t('notice.account-moved', {from: notice.from, to: notice.to});
     case 'group-moved':
       return t(`notice.group-moved${you}`, {who, hub: notice.hub});
+    case 'hub-changed':
+      return t('notice.hub-changed', {hub: notice.hub});
     case 'move-offered':
       return t('notice.move-offered', {who, hub: notice.hub});
     case 'removed-is-back':
