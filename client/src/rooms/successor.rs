@@ -201,8 +201,10 @@ async fn switch(tx: &mut ClientTx<'_>, from: &RoomRow, to: &RoomRow) -> Result<(
     let founder = recorded.map_or(Some(own), |recorded| shown_founder(tx, to, recorded));
     let recorded = recorded.unwrap_or(own);
     let by = founder.unwrap_or(recorded);
-    if is_inherited {
-        room_events::put_notice(tx, &to.room, ChatNotice::Inherited { account: by }).await?;
+    if let Some(account) =
+        context.filter(|_| is_inherited).and_then(|context| context.owners.first().copied())
+    {
+        room_events::put_notice(tx, &to.room, ChatNotice::Inherited { account }).await?;
     }
     if !is_inherited || from.hub != to.hub {
         let notice = match founder {
@@ -246,8 +248,9 @@ fn shown_founder(tx: &mut ClientTx<'_>, room: &RoomRow, recorded: AccountId) -> 
     // A device from a backup may have no state of the room yet.
     let Ok((state, _)) = tx.vault.room(&room.room) else { return Some(recorded) };
     let first = state.members().into_iter().next()?.member;
+    let rank = successors::rank(&room.room);
     let fits = first.account == recorded
-        || first.device != own && state.context().role(&first.account) >= successors::rank(&room.room);
+        || first.device != own && rank > Role::Member && state.context().role(&first.account) >= rank;
     (first.leaf == 0 && first.home == room.hub && fits).then_some(first.account)
 }
 

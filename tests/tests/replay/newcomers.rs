@@ -245,23 +245,32 @@ fn a_newcomer_sees_who_has_moved_the_group_although_somebody_else_invites_them()
     });
 }
 
-#[test]
-fn a_newcomer_who_has_the_leaf_of_a_removed_founder_is_not_said_to_have_moved_the_group() {
-    story(async |world| {
-        world.add_people("olga@a adam@b finn@b carl@c").await;
-        let group = world.group("olga", "adam carl").await;
+/// Finn gets the leaf of the removed founder before Carl is invited.
+async fn nobody_is_named_as_the_mover(world: &mut World, is_admin: bool) {
+    world.add_people("olga@a adam@b finn@b carl@c").await;
+    let group = world.group("olga", "adam carl").await;
+    if is_admin {
         world.change("olga", &group, "admin", "adam").await;
-        world.relay("c").kill().await;
-        world.move_group("adam", &group).await;
-        world.wait(120).await;
-        world.change("olga", &group, "remove", "adam").await;
-        add_finn(world, "olga", &group).await;
-        world.relay("c").start().await;
-        world.all_see("olga carl", &group, "olga:owner carl:member finn:member").await;
-        let lines = async |text| world["carl"].count_lines(&Conversation::Room(group), text).await;
-        assert_eq!(
-            (lines("moved this group").await, lines("this group has moved to b.localhost").await),
-            (0, 1)
-        );
-    });
+    }
+    world.relay("a").kill().await;
+    world.relay("c").kill().await;
+    world.move_group("adam", &group).await;
+    world.relay("a").start().await;
+    world.wait(120).await;
+    world.change("olga", &group, "remove", "adam").await;
+    add_finn(world, "olga", &group).await;
+    world.relay("c").start().await;
+    world.all_see("olga carl", &group, "olga:owner carl:member finn:member").await;
+    let lines = async |text| world["carl"].count_lines(&Conversation::Room(group), text).await;
+    assert_eq!((lines("moved this group").await, lines("this group has moved to b.localhost").await), (0, 1));
+}
+
+#[test]
+fn a_newcomer_is_not_taken_for_an_admin_who_has_moved_the_group() {
+    story(async |world| nobody_is_named_as_the_mover(world, true).await);
+}
+
+#[test]
+fn a_newcomer_is_not_taken_for_a_member_who_has_moved_the_group() {
+    story(async |world| nobody_is_named_as_the_mover(world, false).await);
 }
