@@ -84,6 +84,9 @@ pub(super) async fn admit(
         Verdict::Outsiders(entered) => {
             requests::clear_offered(tx.vault.db()?, &request.room).await?;
             left_behind::tell_outsiders(&mut tx, request, entered).await?;
+            if tx.work {
+                context.signals.want_work();
+            }
         }
         Verdict::Later => requests::clear_offered(tx.vault.db()?, &request.room).await?,
         Verdict::Unrelated | Verdict::Return(_) => {

@@ -197,3 +197,26 @@ fn removed_people_who_have_only_each_other_in_a_successor_are_told() {
         }
     });
 }
+
+#[test]
+fn an_admin_who_has_missed_that_two_people_are_back_does_not_close_their_successor() {
+    story(async |world| {
+        world.add_people("olga@a adam@b cara@c dave@c").await;
+        let group = world.group("olga", "adam cara dave").await;
+        world.change("olga", &group, "admin", "adam").await;
+        for name in ["cara", "dave"] {
+            world.change("olga", &group, "remove", name).await;
+        }
+        world.cut("a", "b");
+        for name in ["cara", "dave"] {
+            world.change("olga", &group, "add", name).await;
+            world.joins(name, &group).await;
+        }
+        world.relay("a").kill().await;
+        world.move_group("dave", &group).await;
+        world.wait(60).await;
+        world["cara"].client.follow_room(&group, None).await.expect("she is asked");
+        world.wait(120).await;
+        world.all_hear_each_other("cara dave", &group).await;
+    });
+}

@@ -6,7 +6,7 @@ use posthouse_crypto::verify;
 use posthouse_spec::card::{Card, Removal};
 use posthouse_spec::content::Unread;
 use posthouse_spec::limits::RETENTION_MS;
-use posthouse_spec::room::{Membership, MembershipState, Role};
+use posthouse_spec::room::{Membership, MembershipState, Role, RoomContext};
 use posthouse_spec::{AccountId, Epoch, Millis, PublicKey, Signed};
 
 use super::{arrivals, rules};
@@ -99,8 +99,7 @@ pub(crate) async fn tell_outsiders(
     }
     let told = removal_cards::recipients(tx.vault.db()?, &room.room).await?;
     for account in entered.iter().filter(|account| !told.contains(account)) {
-        let as_of = (*account != offer.account).then(|| tx.time());
-        send_card(tx, &room, account, as_of).await?;
+        send_card(tx, &room, account, None).await?;
     }
     Ok(())
 }
@@ -187,13 +186,49 @@ async fn check_card(
         && sender != own
         && verify(signed, &PublicKey::from(device)).is_ok()
         && let Some(room) = room::by_id(db, &room).await?.filter(is_open)
-        && admissions::last(db, &room).await? <= time.min(received)
         && memberships::belongs(db, &room, &sender).await?
+        && last_admission(tx, &room, &sender).await? <= time.min(received)
         && is_believed(tx, &room, &sender).await?
     {
         return Ok(Some((room, removal)));
     }
     Ok(None)
+}
+
+/// Returns the time of the admission that a card must be later than. The founder of a successor may have missed the removal, so
+/// their invitation counts against another member's card only once an admin has followed.
+async fn last_admission(
+    tx: &mut ClientTx<'_>,
+    room: &RoomRow,
+    sender: &AccountId,
+) -> Result<Millis, ClientError> {
+    let (own, db) = (tx.owner.account.id(), tx.vault.db()?);
+    let context = owners::decided_context(db, &room.current).await?;
+    if let Some(context) = context.filter(|_| room.is_current())
+        && successors::has_moved(db, &room.room).await?
+    {
+        let mut entered = entered_leaves(tx, room, &context);
+        entered.retain(|(_, account, _)| *account != own);
+        if let Some((_, founder, _)) = entered.first()
+            && founder != sender
+            && rules::is_founder_without_admins(&entered, founder)
+        {
+            return Ok(admissions::last_former(tx.vault.db()?, room).await?);
+        }
+    }
+    Ok(admissions::last(tx.vault.db()?, room).await?)
+}
+
+/// Returns the leaves of the founder and of the devices that have made a commit in a room.
+fn entered_leaves(
+    tx: &mut ClientTx<'_>,
+    room: &RoomRow,
+    context: &RoomContext,
+) -> Vec<(u32, AccountId, Role)> {
+    let Ok((state, _)) = tx.vault.room(&room.room) else { return Vec::new() };
+    let leaves = state.members().into_iter().map(|leaf| leaf.member);
+    let entered = leaves.filter(|leaf| leaf.leaf == 0 || state.has_acted(leaf.leaf));
+    entered.map(|leaf| (leaf.leaf, leaf.account, context.role(&leaf.account))).collect()
 }
 
 /// Closes the group, and passes the card on, because its sender may not know this account's newest devices.
@@ -227,13 +262,7 @@ async fn is_believed(tx: &mut ClientTx<'_>, room: &RoomRow, sender: &AccountId) 
     Ok(rules::may_remove(&context, sender, &own)
         || is_successor
             && context.role(&own) == Role::Member
-            && tx.vault.room(&room.room).is_ok_and(|(state, _)| {
-                let leaves = state.members().into_iter().map(|leaf| leaf.member);
-                let entered = leaves.filter(|leaf| leaf.leaf == 0 || state.has_acted(leaf.leaf));
-                let entered: Vec<_> =
-                    entered.map(|leaf| (leaf.leaf, leaf.account, context.role(&leaf.account))).collect();
-                rules::is_founder_without_admins(&entered, sender)
-            }))
+            && rules::is_founder_without_admins(&entered_leaves(tx, room, &context), sender))
 }
 
 async fn close_on_word_of(

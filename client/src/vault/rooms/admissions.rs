@@ -20,7 +20,13 @@ pub(crate) async fn put(
 
 /// Returns the time of the last admission to any room of a group, or 0 if none is known.
 pub(crate) async fn last(db: &mut SqliteConnection, room: &RoomRow) -> Result<Millis, VaultError> {
-    let mut last = of_room(db, &room.current).await?;
+    let current = of_room(db, &room.current).await?.unwrap_or(Millis(0));
+    Ok(current.max(last_former(db, room).await?))
+}
+
+/// Does the same as [`last`] without the current room.
+pub(crate) async fn last_former(db: &mut SqliteConnection, room: &RoomRow) -> Result<Millis, VaultError> {
+    let mut last = None;
     for former in
         [successors::former_rooms(db, &room.chat).await?, successors::followed_from(db, &room.current).await?]
             .concat()
