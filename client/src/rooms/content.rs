@@ -371,6 +371,11 @@ async fn refuse(
     message: &Unattributed,
     reason: &str,
 ) -> Result<(), ClientError> {
+    if room.kind == RoomKind::Own || !room.is_current() {
+        // People see nothing of strangers there. The id stays free, because a real author sends the message again.
+        let anonymous = Unattributed { content: message.body_hash.to_vec(), ..message.clone() };
+        return tx.note_control(&anonymous).await.map(drop);
+    }
     put(tx, room, message, false, Err(reason)).await
 }
 
@@ -381,8 +386,8 @@ async fn put(
     theirs: bool,
     body: Result<&MessageBody, &str>,
 ) -> Result<(), ClientError> {
-    if room.kind == RoomKind::Own || !theirs && !room.is_current() {
-        // People see nothing of the device room, and nothing of strangers in a former room.
+    if room.kind == RoomKind::Own {
+        // People see nothing of the device room.
         return tx.note_control(message).await.map(drop);
     }
     let id = message_id(&message.account, &message.room, &message.content);

@@ -1,9 +1,9 @@
 //! Removals outlast the successors of a group, and only its members' consent moves it.
 
 use posthouse_spec::account::Continues;
-use posthouse_spec::cbor::List;
+use posthouse_spec::cbor::{Cbor as _, List};
 use posthouse_spec::client::Delivery;
-use posthouse_spec::content::Unread;
+use posthouse_spec::content::{MimiContent, Unread};
 use posthouse_spec::room::{Membership, MembershipState, Role};
 use posthouse_spec::{Millis, RoomId};
 
@@ -13,10 +13,11 @@ use super::world::{Person, World};
 use crate::model::right::Right;
 use crate::model::room::RoomEvent;
 use crate::rooms::client_tx::ClientTx;
-use crate::rooms::lost_messages;
 use crate::rooms::offers::{self, Verdict};
 use crate::rooms::rights;
+use crate::rooms::{content, lost_messages};
 use crate::vault::messages::order;
+use crate::vault::messages::unattributed::Unattributed;
 use crate::vault::people::requests;
 use crate::vault::rooms::{
     admissions, cards, changes, claimed_ancestors, decided_rights, memberships, room, successors,
@@ -499,4 +500,30 @@ async fn a_losing_room_lifts_no_removal_by_claiming_to_have_skipped_a_room_of_an
     hub.settle(&[&carol]).await;
     assert_ne!(carol.client.room_moves(&room).await.expect("the room").current_room, Some(loser));
     assert_eq!(returned(&carol, &room).await, ["bob"]);
+}
+
+#[tokio::test]
+async fn a_message_whose_author_was_unconfirmed_in_a_former_room_is_taken_when_it_comes_again() {
+    let hub = Hub::new(World::new()).await;
+    let ([alice, bob, _, _], room) = Box::pin(four(&hub)).await;
+    alice.client.move_room(&room).await.expect("founded");
+    let (author, mut tx) = (&bob.context().owner, ClientTx::begin(alice.context()).await.expect("the vault"));
+    let mut former =
+        room::by_id(tx.vault.db().expect("the vault"), &room).await.expect("the vault").expect("the room");
+    let message = Unattributed {
+        room,
+        account: author.account.id(),
+        device: author.device.device_id(),
+        home: "unknown.example".parse().expect("a domain"),
+        epoch: former.epoch,
+        received: tx.now,
+        content: MimiContent::text(rand::random(), "on my way").expect("a text").to_cbor(),
+        body_hash: [1; 32],
+    };
+    content::take(&mut tx, &mut former, message.clone()).await.expect("kept");
+    content::attribute(&mut tx, &message.account, &message.home, Some("no answer")).await.expect("refused");
+    let again = Unattributed { home: author.alias.domain.clone(), body_hash: [2; 32], ..message };
+    content::take(&mut tx, &mut former, again).await.expect("taken");
+    tx.commit().await.expect("the vault");
+    assert!(says(&alice, &room, "on my way").await);
 }
