@@ -3249,6 +3249,12 @@ export type ChatNotice =
       /** Their addresses. */
       aliases: Alias[];
     }
+  /** The group continues at another hub, and this device cannot tell who has moved it. */
+  | {
+      notice: 'hub-changed';
+      /** The new hub. */
+      hub: Domain;
+    }
   /** A notice of a newer version. */
   | {
       notice: 'unknown';
