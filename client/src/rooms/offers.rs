@@ -60,9 +60,11 @@ pub(crate) async fn judge(
     else {
         return Ok(Verdict::Unrelated);
     };
-    let found = welcome::previous_room(tx.vault.db()?, &continues).await?;
-    let (previous, is_vouched) =
-        found.map_or((continues.previous, false), |found| (found.room, found.is_vouched));
+    let Some(welcome::Previous { room: previous, is_vouched }) =
+        welcome::previous_room(tx.vault.db()?, &continues).await?
+    else {
+        return later_if_invited(tx, &continues.previous).await;
+    };
     let Some(current) = room::current(tx.vault.db()?, &previous).await? else {
         return later_if_invited(tx, &previous).await;
     };

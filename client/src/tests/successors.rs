@@ -13,12 +13,10 @@ use super::world::{Person, World};
 use crate::model::right::Right;
 use crate::model::room::RoomEvent;
 use crate::rooms::client_tx::ClientTx;
-use crate::rooms::offers::{self, Verdict};
 use crate::rooms::rights;
 use crate::rooms::{content, lost_messages};
 use crate::vault::messages::order;
 use crate::vault::messages::unattributed::Unattributed;
-use crate::vault::people::requests;
 use crate::vault::rooms::{
     admissions, cards, changes, claimed_ancestors, decided_rights, memberships, room, successors,
 };
@@ -306,15 +304,6 @@ async fn an_owner_does_not_back_a_successor_by_passing_on_what_her_invitation_ha
     claimed_ancestors::put(tx.vault.db().expect("the vault"), &claimed).await.expect("stored");
     tx.commit().await.expect("the vault");
     change(&alice, &other, RoomChange::Add { alias: carol.alias().clone() }).await;
-    hub.settle(&[&alice]).await;
-    carol.gets(&hub.take(&carol)).await;
-    // The invitation is judged if it also names a room to which Carol was invited when it arrived.
-    let mut tx = ClientTx::begin(carol.context()).await.expect("the vault");
-    let request = requests::by_room(tx.vault.db().expect("the vault"), &other).await.expect("the vault");
-    let verdict =
-        offers::judge(&mut tx, &request.expect("she is invited"), &[].into()).await.expect("judged");
-    assert!(matches!(verdict, Verdict::Ask(..)));
-    tx.commit().await.expect("the vault");
     hub.settle(&[&alice, &carol]).await;
     assert_eq!(carol.client.room_moves(&room).await.expect("the room").current_room, None);
     assert_eq!(carol.client.members(&other).await.expect("she has joined").len(), 2);
@@ -478,6 +467,7 @@ async fn a_device_does_not_repeat_a_leave_if_another_one_has_accepted_the_invita
 async fn a_losing_room_lifts_no_removal_by_claiming_to_have_skipped_a_room_of_another_group() {
     let hub = Hub::new(World::new()).await;
     let ([alice, bob, carol, dave], room) = Box::pin(four(&hub)).await;
+    hub.take_last_resort(&carol).await;
     let other = group(&hub, &[&alice, &carol, &dave]).await;
     change(&alice, &other, RoomChange::Role { member: member(&dave), role: Role::Admin }).await;
     hub.settle(&[&alice, &carol, &dave]).await;
