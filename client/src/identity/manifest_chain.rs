@@ -101,6 +101,13 @@ pub(crate) async fn follow_relay(
                 seq = link.seq.max(seq).next();
             }
         }
+        Err((_, ManifestFault::RolledBack { .. })) => {
+            // A later answer may have overtaken this one. Only a relay that repeats the old manifest has gone back to it.
+            let newest = fetch_manifest(context, domain, &format!("/v1/relays/{domain}")).await?;
+            return pin_if_valid(context, domain, &newest)
+                .await?
+                .map_err(|(_, fault)| untrusted(domain, &fault));
+        }
         Err((_, fault)) => return Err(untrusted(domain, &fault)),
     }
     pin_if_valid(context, domain, manifest).await?.map_err(|(_, fault)| untrusted(domain, &fault))
@@ -163,14 +170,21 @@ pub(crate) async fn fetch_link(
     domain: &Domain,
     seq: ManifestSeq,
 ) -> Result<Signed<Manifest>, ClientError> {
+    fetch_manifest(context, domain, &format!("/v1/relays/{domain}/manifests/{seq}")).await
+}
+
+async fn fetch_manifest(
+    context: &Context,
+    domain: &Domain,
+    path: &str,
+) -> Result<Signed<Manifest>, ClientError> {
     let doing = format!("follow the keys of the relay {domain}");
-    let path = format!("/v1/relays/{domain}/manifests/{seq}");
     let answer: RelayResponse =
-        context.relay.ask(&context.owner, &doing, Method::GET, &path, None::<&()>).await?;
+        context.relay.ask(&context.owner, &doing, Method::GET, path, None::<&()>).await?;
     answer
         .manifest
         .read()
-        .map_err(|fault| context.relay.wrong(&doing, &format!("manifest {seq} of {domain}: {fault}")))
+        .map_err(|fault| context.relay.wrong(&doing, &format!("a manifest of {domain}: {fault}")))
 }
 
 fn untrusted(domain: &Domain, why: &dyn std::fmt::Display) -> ClientError {

@@ -3,7 +3,9 @@
 
 use posthouse_spec::{Epoch, RoomId};
 
+use super::hub::Hub;
 use super::world::{Person, World};
+use crate::identity::manifest_chain::follow_relay;
 use crate::model::event::Event;
 use crate::rooms::client_tx::ClientTx;
 use crate::rooms::decrypt;
@@ -111,4 +113,21 @@ async fn an_invitation_by_a_new_key_waits_for_its_manifest_and_is_not_lost() {
     bob.has_met(&world).await;
     bob.client.accept(alice.alias()).await.expect("joined");
     assert_eq!(bob.stands(&founded.room).await, (Epoch(1), 0));
+}
+
+#[tokio::test]
+async fn an_overtaken_manifest_is_a_rollback_only_if_the_relay_repeats_it() {
+    let mut world = World::new();
+    let first = world.manifest.clone();
+    world.replace_ordering();
+    let (second, mut later) = (world.manifest.clone(), world.stolen());
+    later.replace_ordering();
+    let hub = Hub::new(world).await;
+    let alice = hub.person("alice", 0).await;
+    let follow = async |manifest| follow_relay(alice.context(), &first.domain, manifest).await;
+
+    follow(second.signed()).await.expect("pinned");
+    assert_eq!(follow(first.signed()).await.expect("asked again").seq, second.seq);
+    follow(later.manifest.signed()).await.expect("pinned");
+    assert!(follow(second.signed()).await.expect_err("a rollback").to_string().contains("rolled-back"));
 }
