@@ -265,7 +265,7 @@ impl ChatNotice {
                 format!("{who} wants to continue this group at {hub}, and may become an owner")
             }
             Self::RemovedIsBack { .. } => format!(
-                "{who} was removed, and came back when the group moved; nothing is sent until an admin removes them, or you agree"
+                "{who} was removed, but can still read this group because of a move; nothing is sent until an admin removes them, or you agree"
             ),
             Self::NotFollowed { .. } => {
                 format!("{who} has not followed the move of this group, and does not get its new messages")

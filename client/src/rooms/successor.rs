@@ -197,10 +197,8 @@ async fn switch(tx: &mut ClientTx<'_>, from: &RoomRow, to: &RoomRow) -> Result<(
     invite_links::list_again(tx.vault.db()?, Some(&to.chat)).await?;
     end_reentries(tx, from, to).await?;
     let is_merged = succession.as_ref().is_some_and(|succession| succession.keeps_chat);
-    let recorded = succession.filter(|_| !is_withdrawn).map(|succession| succession.founder);
-    let founder = recorded.map_or(Some(own), |recorded| shown_founder(tx, to, recorded));
-    let recorded = recorded.unwrap_or(own);
-    let by = founder.unwrap_or(recorded);
+    let by = succession.filter(|_| !is_withdrawn).map_or(own, |succession| succession.founder);
+    let founder = (is_withdrawn || has_founders_leaf(tx, to, &by)).then_some(by);
     if let Some(account) =
         context.filter(|_| is_inherited).and_then(|context| context.owners.first().copied())
     {
@@ -216,8 +214,7 @@ async fn switch(tx: &mut ClientTx<'_>, from: &RoomRow, to: &RoomRow) -> Result<(
     // The founder has not made the changes since the backup, and a merged chat has the lines of both rooms.
     if !is_outdated && !is_merged {
         // If somebody else has invited this device, anybody may have made the differences.
-        let author = founder.filter(|founder| *founder == recorded);
-        after_commit::report_differences(tx, from, to, (by, author), &awaited).await?;
+        after_commit::report_differences(tx, from, to, (by, founder), &awaited).await?;
         if !is_withdrawn {
             membership::arrivals::expect_invited(tx, from, to, &awaited).await?;
         }
@@ -240,18 +237,12 @@ async fn switch(tx: &mut ClientTx<'_>, from: &RoomRow, to: &RoomRow) -> Result<(
     decisions::emit_room_changed(tx, to).await
 }
 
-/// Returns the founder of a room for display, unless their device has left it. The `recorded` founder may only be the inviter.
-///
-/// A founder has the first leaf. MLS gives a free leaf to the next device, so its account must also fit the room's hub and rank.
-fn shown_founder(tx: &mut ClientTx<'_>, room: &RoomRow, recorded: AccountId) -> Option<AccountId> {
-    let own = tx.owner.device.device_id();
+/// Checks whether the recorded founder of a room has its first leaf. Otherwise the record may only name the inviter.
+fn has_founders_leaf(tx: &mut ClientTx<'_>, room: &RoomRow, recorded: &AccountId) -> bool {
     // A device from a backup may have no state of the room yet.
-    let Ok((state, _)) = tx.vault.room(&room.room) else { return Some(recorded) };
-    let first = state.members().into_iter().next()?.member;
-    let rank = successors::rank(&room.room);
-    let fits = first.account == recorded
-        || first.device != own && rank > Role::Member && state.context().role(&first.account) >= rank;
-    (first.leaf == 0 && first.home == room.hub && fits).then_some(first.account)
+    let Ok((state, _)) = tx.vault.room(&room.room) else { return true };
+    let first = state.members().into_iter().next().map(|leaf| leaf.member);
+    first.is_some_and(|first| first.leaf == 0 && first.home == room.hub && first.account == *recorded)
 }
 
 /// Ends the attempts to enter a chat. An owner's planned move stays while an offer is open, unless this device has founded the new room.

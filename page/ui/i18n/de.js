@@ -671,7 +671,7 @@ export default {
   'notice.readmit.anyone.you': 'Sie haben festgelegt: Wer umzieht, bleibt in der Gruppe',
   'notice.not-arrived': 'Seit dem Umzug nicht gesehen: {who}. Neue Nachrichten bekommt nur, wer mit umzieht.',
   'notice.not-followed': '{who} ist nicht mit der Gruppe umgezogen und bekommt keine neuen Nachrichten',
-  'notice.removed-is-back': '{who} wurde entfernt und ist seit dem Umzug der Gruppe wieder da',
+  'notice.removed-is-back': '{who} wurde entfernt, kann aber wegen eines Umzugs der Gruppe noch mitlesen',
   'notice.teams': '{who} hat diese Gruppe an {teams} gebunden',
   'notice.teams.none': '{who} hat diese Gruppe von ihren Teams gelöst. Die Mitglieder bleiben.',
   'notice.teams.none.you': 'Sie haben diese Gruppe von ihren Teams gelöst. Die Mitglieder bleiben.',

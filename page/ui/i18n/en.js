@@ -644,7 +644,7 @@ export default {
   'notice.readmit.anyone.you': 'You decided that members who move stay in the group',
   'notice.not-arrived': 'No sign of {who} since this group moved. They get new messages once they have followed.',
   'notice.not-followed': '{who} has not followed the move of this group, and does not get its new messages',
-  'notice.removed-is-back': '{who} was removed, and came back when the group moved',
+  'notice.removed-is-back': '{who} was removed, but can still read this group because of a move',
   'notice.teams': '{who} let this group follow the people of {teams}',
   'notice.teams.none': '{who} decided that this group follows no team. Its members stay.',
   'notice.teams.none.you': 'You decided that this group follows no team. Its members stay.',

@@ -224,7 +224,7 @@ fn a_newcomer_to_a_room_that_the_owner_has_skipped_comes_along() {
 }
 
 #[test]
-fn a_newcomer_sees_who_has_moved_the_group_although_somebody_else_invites_them() {
+fn the_inviter_of_a_newcomer_is_not_said_to_have_moved_the_group() {
     story(async |world| {
         world.add_people("olga@a adam@b finn@b").await;
         let group = world.group("olga", "adam").await;
@@ -240,7 +240,7 @@ fn a_newcomer_sees_who_has_moved_the_group_although_somebody_else_invites_them()
         world.wait(300).await;
         world.all_hear_each_other("olga finn", &group).await;
         let chat = Conversation::Room(world["finn"].id_of(&group).await);
-        assert_eq!(world["finn"].count_lines(&chat, "olga@a.localhost moved").await, 1);
+        assert_eq!(world["finn"].count_lines(&chat, "this group has moved to a.localhost").await, 1);
         assert_eq!(world["finn"].count_lines(&chat, "adam@b.localhost moved").await, 0);
     });
 }
@@ -259,8 +259,9 @@ async fn nobody_is_named_as_the_mover(world: &mut World, is_admin: bool) {
     world.wait(120).await;
     world.change("olga", &group, "remove", "adam").await;
     add_finn(world, "olga", &group).await;
+    world.change("olga", &group, "admin", "finn").await;
     world.relay("c").start().await;
-    world.all_see("olga carl", &group, "olga:owner carl:member finn:member").await;
+    world.all_see("olga carl", &group, "olga:owner carl:member finn:admin").await;
     let lines = async |text| world["carl"].count_lines(&Conversation::Room(group), text).await;
     assert_eq!((lines("moved this group").await, lines("this group has moved to b.localhost").await), (0, 1));
 }
