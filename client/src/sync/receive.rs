@@ -199,6 +199,9 @@ async fn into_room(tx: &mut ClientTx<'_>, room: &mut RoomRow, item: &Delivery) -
         }
         return left_behind::send_cards(tx, room).await;
     }
+    if let Delivery::Message(message) = item {
+        left_behind::tell_invited(tx, room, message.received).await?;
+    }
     // A room that lost its state still decrypts what it can.
     if desync::ignores(tx, room, item).await? {
         return Ok(());

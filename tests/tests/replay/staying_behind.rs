@@ -218,5 +218,35 @@ fn an_admin_who_has_missed_that_two_people_are_back_does_not_close_their_success
         world["cara"].client.follow_room(&group, None).await.expect("she is asked");
         world.wait(120).await;
         world.all_hear_each_other("cara dave", &group).await;
+
+        world.relay("a").start().await;
+        world.all_see("adam", &group, "olga:owner adam:admin cara:member dave:member").await;
+        assert_eq!(world["adam"].count_lines(&Conversation::Room(group), "dave@c.localhost added").await, 0);
+    });
+}
+
+#[test]
+fn a_removed_founder_tells_the_removed_person_who_accepts_the_invitation_late() {
+    story(async |world| {
+        world.add_people("olga@a cara@b dave@c").await;
+        let group = world.group("olga", "cara dave").await;
+        world.cut("a", "c");
+        for name in ["cara", "dave"] {
+            world.change("olga", &group, "remove", name).await;
+        }
+        world.offline("olga").await;
+        world.move_group("dave", &group).await;
+        world.wait(30).await;
+        world.offline("dave").await;
+        world.restore_links();
+        world.wait(120).await;
+        world.online("dave").await;
+        let is_told = async |name| world[name].state(&group).await == Some(RoomState::Removed);
+        world.until("dave is told", async || is_told("dave").await).await;
+        world.accept_all("cara").await;
+        world.wait(60).await;
+        let chat = Conversation::Room(group);
+        assert_eq!(world["cara"].count_lines(&chat, "dave@c.localhost added you").await, 1);
+        assert!(is_told("cara").await);
     });
 }

@@ -61,7 +61,7 @@ pub(crate) async fn send_card(
 ) -> Result<(), ClientError> {
     let (db, sender, key) = (tx.vault.db()?, tx.owner.account.id(), &tx.owner.device);
     let Membership { account, state, time } = memberships::of(db, &room.chat, account).await?.membership;
-    let has_founded = !room.is_current() && room.first_epoch.0 == 0;
+    let has_founded = (!room.is_current() || room.is_over()) && room.first_epoch.0 == 0;
     if state == MembershipState::Removed
         && owners::decided_context(db, &room.current)
             .await?
@@ -100,6 +100,26 @@ pub(crate) async fn tell_outsiders(
     let told = removal_cards::recipients(tx.vault.db()?, &room.room).await?;
     for account in entered.iter().filter(|account| !told.contains(account)) {
         send_card(tx, &room, account, None).await?;
+    }
+    Ok(())
+}
+
+/// Handles a message in a successor that this device has closed before anybody had entered it. No admin may have been invited, so only
+/// this device can tell the removed people whom it has invited.
+pub(crate) async fn tell_invited(
+    tx: &mut ClientTx<'_>,
+    room: &RoomRow,
+    received: Millis,
+) -> Result<(), ClientError> {
+    if room.state == RoomState::Removed
+        && room.is_current()
+        && room.first_epoch.0 == 0
+        && successors::has_moved(tx.vault.db()?, &room.room).await?
+        && is_alone(tx, room)
+    {
+        for member in members::list(tx.vault.db()?, &room.room).await? {
+            send_card(tx, room, &member.row.account, Some(received)).await?;
+        }
     }
     Ok(())
 }
