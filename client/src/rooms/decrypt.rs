@@ -112,8 +112,11 @@ async fn decrypt(
     room: &mut RoomRow,
     message: &MessageDelivery,
 ) -> Result<ItemOutcome, ClientError> {
-    // A removed member still gets the messages of earlier epochs.
-    if room.state == RoomState::Left || (room.state == RoomState::Removed && message.epoch > room.epoch) {
+    // A removed member still gets the messages of earlier epochs, until those have ended and the keys are deleted.
+    if room.state == RoomState::Left
+        || room.state == RoomState::Removed
+            && (message.epoch > room.epoch || tx.vault.room(&room.room).is_err())
+    {
         return Ok(ItemOutcome::Done);
     }
     if message.epoch > room.epoch {
