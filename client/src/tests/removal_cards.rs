@@ -15,7 +15,17 @@ use crate::{RoomChange, RoomState, clock};
 
 /// Delivers a card that is dated a minute ahead. Returns the state of the group afterwards.
 async fn tell(from: &Person, to: &Person, room: RoomId, received: Millis) -> RoomState {
-    let (sender, account) = (&from.context().owner, to.context().owner.account.id());
+    tell_about(from, to, to, room, received).await
+}
+
+async fn tell_about(
+    from: &Person,
+    to: &Person,
+    removed: &Person,
+    room: RoomId,
+    received: Millis,
+) -> RoomState {
+    let (sender, account) = (&from.context().owner, removed.context().owner.account.id());
     let (time, device) = (clock::now().after(60_000), sender.device.device_id());
     let removal = Removal { room, account, time, sender: sender.account.id(), device };
     let mut tx = ClientTx::begin(to.context()).await.expect("the vault");
@@ -28,13 +38,14 @@ async fn tell(from: &Person, to: &Person, room: RoomId, received: Millis) -> Roo
 #[tokio::test]
 async fn only_an_admins_own_card_about_this_account_closes_a_group() {
     let hub = Hub::new(World::new()).await;
-    let ([_, bob, carol, dave], room) = Box::pin(four(&hub)).await;
+    let ([alice, bob, carol, dave], room) = Box::pin(four(&hub)).await;
     let (id, time) = (|person: &Person| person.context().owner.account.id(), clock::now().after(60_000));
     for (signer, device, sender, account, expected) in [
         (&dave, &dave, &dave, &carol, RoomState::Active),
         (&dave, &dave, &bob, &carol, RoomState::Active),
         (&dave, &bob, &bob, &carol, RoomState::Active),
         (&bob, &bob, &bob, &dave, RoomState::Active),
+        (&alice, &alice, &alice, &alice, RoomState::Active),
         (&bob, &bob, &bob, &carol, RoomState::Removed),
     ] {
         let device = device.context().owner.device.device_id();
@@ -90,6 +101,8 @@ async fn a_plain_founders_card_counts_only_until_an_admin_has_entered() {
         }
         let next =
             dave.client.room_moves(&room).await.expect("the room").current_room.expect("he has followed");
+        let after_her_removal = tell_about(&carol, &dave, &carol, next, clock::now().after(60_000)).await;
+        assert_eq!(after_her_removal, RoomState::Active, "he was a member without her invitation");
         assert_eq!(tell(&carol, &dave, next, clock::now().after(60_000)).await, expected);
     }
 }

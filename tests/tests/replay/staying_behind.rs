@@ -1,6 +1,6 @@
 //! Members and removed people who stay in a room that the group has left.
 
-use posthouse_client::{Conversation, RoomState};
+use posthouse_client::{Conversation, MessageState, RoomState};
 use posthouse_spec::RoomId;
 
 use crate::bed::{World, story};
@@ -248,5 +248,47 @@ fn a_removed_founder_tells_the_removed_person_who_accepts_the_invitation_late() 
         let chat = Conversation::Room(group);
         assert_eq!(world["cara"].count_lines(&chat, "dave@c.localhost added you").await, 1);
         assert!(is_told("cara").await);
+    });
+}
+
+#[test]
+fn a_removed_founder_tells_a_newcomer_and_an_admin_whose_removal_they_have_missed() {
+    story(async |world| {
+        world.add_people("olga@a cara@b finn@b dave@c").await;
+        let group = world.group("olga", "cara dave").await;
+        world.change("olga", &group, "admin", "cara").await;
+        world.cut("a", "c");
+        for name in ["dave", "cara"] {
+            world.change("olga", &group, "remove", name).await;
+        }
+        world.offline("olga").await;
+        world.move_group("dave", &group).await;
+        world.change("dave", &group, "add", "finn").await;
+        world.wait(30).await;
+        world.offline("dave").await;
+        world.restore_links();
+        world.wait(120).await;
+        world.online("dave").await;
+        let is_told = async || world["dave"].state(&group).await == Some(RoomState::Removed);
+        world.until("dave is told", is_told).await;
+        for name in ["finn", "cara"] {
+            world.wait(700).await;
+            world.accept_all(name).await;
+            world.wait(60).await;
+            for room in world[name].client.rooms().await.expect("the rooms") {
+                if room.state == RoomState::Active {
+                    world.say(name, &Conversation::Room(room.room), "is anybody there?").await;
+                }
+            }
+            let is_told = async || {
+                let rooms = world[name].client.rooms().await.expect("the rooms");
+                rooms.iter().any(|room| {
+                    room.reason.as_ref().is_some_and(|why| why.contains("their invitation does not count"))
+                })
+            };
+            world.until(format_args!("{name} is told"), is_told).await;
+        }
+        let former = world["cara"].history(&Conversation::Room(group)).await;
+        assert!(former.iter().all(|line| line.state != MessageState::Undecryptable), "{former:?}");
     });
 }

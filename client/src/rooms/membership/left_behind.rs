@@ -7,7 +7,7 @@ use posthouse_spec::card::{Card, Removal};
 use posthouse_spec::content::Unread;
 use posthouse_spec::limits::RETENTION_MS;
 use posthouse_spec::room::{Membership, MembershipState, Role, RoomContext};
-use posthouse_spec::{AccountId, Epoch, Millis, PublicKey, Signed};
+use posthouse_spec::{AccountId, Millis, PublicKey, RoomId, Signed};
 
 use super::{arrivals, rules};
 use crate::error::ClientError;
@@ -19,7 +19,9 @@ use crate::vault::messages::order::EventTime;
 use crate::vault::people::requests::RequestRow;
 use crate::vault::people::{deleted_accounts, wanted_chains};
 use crate::vault::rooms::room::RoomRow;
-use crate::vault::rooms::{admissions, members, memberships, removal_cards, room, roster_checks, successors};
+use crate::vault::rooms::{
+    admissions, claimed_ancestors, members, memberships, removal_cards, room, roster_checks, successors,
+};
 
 /// Tells the other rooms of a group of a removal, because the person and others may still write there. The remover does this, and so
 /// does the founder of a rival that has lost, which the remover may never have joined.
@@ -59,24 +61,43 @@ pub(crate) async fn send_card(
     account: &AccountId,
     as_of: Option<Millis>,
 ) -> Result<(), ClientError> {
-    let (db, sender, key) = (tx.vault.db()?, tx.owner.account.id(), &tx.owner.device);
-    let Membership { account, state, time } = memberships::of(db, &room.chat, account).await?.membership;
-    let has_founded = (!room.is_current() || room.is_over()) && room.first_epoch.0 == 0;
-    if state == MembershipState::Removed
+    let has_founded = !room.is_current() && room.first_epoch.0 == 0;
+    match removal_time(tx, room, account, has_founded).await? {
+        Some(time) => queue_card(tx, &room.room, account, *account, as_of.unwrap_or(time)).await,
+        None => Ok(()),
+    }
+}
+
+/// Returns when somebody was removed, if this account's word for that counts.
+async fn removal_time(
+    tx: &mut ClientTx<'_>,
+    room: &RoomRow,
+    account: &AccountId,
+    has_founded: bool,
+) -> Result<Option<Millis>, ClientError> {
+    let (db, own) = (tx.vault.db()?, tx.owner.account.id());
+    let Membership { state, time, .. } = memberships::of(db, &room.chat, account).await?.membership;
+    let counts = state == MembershipState::Removed
         && owners::decided_context(db, &room.current)
             .await?
-            .is_some_and(|context| has_founded || rules::may_remove(&context, &sender, &account))
-        && deleted_accounts::find(db, &account).await?.is_none()
-        && let Some(chain) = tx.account_of(&account).await?
-        && removal_cards::put_if_due(tx.vault.db()?, &room.room, &account, tx.now).await?
+            .is_some_and(|context| has_founded || rules::may_remove(&context, &own, account));
+    Ok(counts.then_some(time))
+}
+
+/// Queues a card about the account `removed`, unless the recipient has just got one for that room.
+async fn queue_card(
+    tx: &mut ClientTx<'_>,
+    room: &RoomId,
+    recipient: &AccountId,
+    removed: AccountId,
+    time: Millis,
+) -> Result<(), ClientError> {
+    if deleted_accounts::find(tx.vault.db()?, recipient).await?.is_none()
+        && let Some(chain) = tx.account_of(recipient).await?
+        && removal_cards::put_if_due(tx.vault.db()?, room, recipient, tx.now).await?
     {
-        let removal = Removal {
-            room: room.room,
-            account,
-            time: as_of.unwrap_or(time),
-            sender,
-            device: key.device_id(),
-        };
+        let (sender, key) = (tx.owner.account.id(), &tx.owner.device);
+        let removal = Removal { room: *room, account: removed, time, sender, device: key.device_id() };
         moved_accounts::queue_card(tx.vault.db()?, &chain, chain.home(), &Card::Removal(key.sign(&removal)))
             .await?;
         tx.work = true;
@@ -92,20 +113,22 @@ pub(crate) async fn tell_outsiders(
 ) -> Result<(), ClientError> {
     // The mailbox may still have a later addition.
     let Some(previous) = offer.continues.filter(|_| tx.is_live()) else { return Ok(()) };
-    let Some(mut room) = room::by_id(tx.vault.db()?, &previous).await? else { return Ok(()) };
-    if entered.len() > 1 {
-        // A card for the previous room closes the successor only while its founder is alone there.
-        room = RoomRow { room: offer.room, first_epoch: Epoch(u64::MAX), ..room };
-    }
-    let told = removal_cards::recipients(tx.vault.db()?, &room.room).await?;
+    let Some(previous) = room::by_id(tx.vault.db()?, &previous).await? else { return Ok(()) };
+    // A card for the previous room closes the successor only while its founder is alone there.
+    let room = if entered.len() > 1 { offer.room } else { previous.room };
+    let told = removal_cards::recipients(tx.vault.db()?, &room).await?;
     for account in entered.iter().filter(|account| !told.contains(account)) {
-        send_card(tx, &room, account, None).await?;
+        if room == previous.room {
+            send_card(tx, &previous, account, None).await?;
+        } else if let Some(time) = removal_time(tx, &previous, account, false).await? {
+            queue_card(tx, &room, account, *account, time).await?;
+        }
     }
     Ok(())
 }
 
 /// Handles a message in a successor that this device has closed before anybody had entered it. No admin may have been invited, so only
-/// this device can tell the removed people whom it has invited.
+/// this device can tell the people whom it has invited: of their own removal, or else of this account's, which voids the invitation.
 pub(crate) async fn tell_invited(
     tx: &mut ClientTx<'_>,
     room: &RoomRow,
@@ -118,7 +141,10 @@ pub(crate) async fn tell_invited(
         && is_alone(tx, room)
     {
         for member in members::list(tx.vault.db()?, &room.room).await? {
-            send_card(tx, room, &member.row.account, Some(received)).await?;
+            let invited = member.row.account;
+            let is_removed = removal_time(tx, room, &invited, true).await?.is_some();
+            let removed = if is_removed { invited } else { tx.owner.account.id() };
+            queue_card(tx, &room.room, &invited, removed, received).await?;
         }
     }
     Ok(())
@@ -202,17 +228,38 @@ async fn check_card(
     };
     let (db, own) = (tx.vault.db()?, tx.owner.account.id());
     let is_open = |room: &RoomRow| room.is_group() && !room.is_over();
-    if account == own
-        && sender != own
+    if sender != own
         && verify(signed, &PublicKey::from(device)).is_ok()
         && let Some(room) = room::by_id(db, &room).await?.filter(is_open)
         && memberships::belongs(db, &room, &sender).await?
         && last_admission(tx, &room, &sender).await? <= time.min(received)
-        && is_believed(tx, &room, &sender).await?
+        && (account == own && is_believed(tx, &room, &sender).await?
+            || account == sender && rests_on_invitation(tx, &room, &sender).await?)
     {
         return Ok(Some((room, removal)));
     }
     Ok(None)
+}
+
+/// Checks whether this account is in a group only because the founder of a successor has invited it, and no admin has followed.
+async fn rests_on_invitation(
+    tx: &mut ClientTx<'_>,
+    room: &RoomRow,
+    founder: &AccountId,
+) -> Result<bool, ClientError> {
+    let (db, own) = (tx.vault.db()?, tx.owner.account.id());
+    let Some(context) = owners::decided_context(db, &room.current).await? else { return Ok(false) };
+    let (ancestors, mut was_out) = (claimed_ancestors::of(db, &room.room).await?, false);
+    for ancestor in ancestors.iter() {
+        was_out |= room::by_id(db, ancestor).await?.is_some_and(|ancestor| ancestor.is_over());
+    }
+    // Somebody who has a role is no newcomer, and may only have missed the invitation to a former room.
+    let was_admitted_here = room.is_current()
+        && (was_out || !ancestors.is_empty() && context.role(&own) == Role::Member)
+        && admissions::of_room(db, &room.room).await? > Some(admissions::last_former(db, room).await?);
+    let mut entered = entered_leaves(tx, room, &context);
+    entered.retain(|(_, account, _)| *account != own);
+    Ok(was_admitted_here && rules::is_founder_without_admins(&entered, founder))
 }
 
 /// Returns the time of the admission that a card must be later than. The founder of a successor may have missed the removal, so
@@ -264,7 +311,7 @@ async fn obey_card(
         own_successor(tx, &room).await?.filter(|current| is_alone(tx, current))
     };
     let (Some(mut current), Ok(removal)) = (current, signed.peek()) else { return Ok(()) };
-    close_on_word_of(tx, &mut current, &removal.sender).await?;
+    close_on_word_of(tx, &mut current, &removal).await?;
     let own = tx.owner.account.now();
     // The copy is received later, so a date in the future would outweigh an addition in between.
     if own.devices().len() > 1 && removal.time <= received {
@@ -288,11 +335,16 @@ async fn is_believed(tx: &mut ClientTx<'_>, room: &RoomRow, sender: &AccountId) 
 async fn close_on_word_of(
     tx: &mut ClientTx<'_>,
     room: &mut RoomRow,
-    sender: &AccountId,
+    card: &Removal,
 ) -> Result<(), ClientError> {
-    let reason = format!("{} says that you were removed from the room", room_events::name(tx, sender).await?);
+    let (own, sender) = (tx.owner.account.id(), room_events::name(tx, &card.sender).await?);
+    let reason = if card.account == own {
+        format!("{sender} says that you were removed from the room")
+    } else {
+        format!("{sender} was removed from the group, so their invitation does not count")
+    };
     closed::close(tx, room, RoomState::Removed, &reason).await?;
-    let removed = RoomEvent::Removed { by: None, accounts: vec![tx.owner.account.id()] };
+    let removed = RoomEvent::Removed { by: None, accounts: vec![card.account] };
     room_events::put(tx, &room.room, None, &removed, EventTime::Decided(None)).await
 }
 
