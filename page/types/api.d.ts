@@ -3122,7 +3122,7 @@ export type ChatNotice =
       /** The new hub. */
       hub: Domain;
     }
-  /** A move of the group has brought a removed person back. */
+  /** A removed person can still read the group because of a move. */
   | {
       notice: 'removed-is-back';
       /** The person. */
@@ -3254,6 +3254,15 @@ export type ChatNotice =
       notice: 'hub-changed';
       /** The new hub. */
       hub: Domain;
+    }
+  /**
+   * A member went on writing without this account, because an outage or a restore had kept its addition from their
+   * device.
+   */
+  | {
+      notice: 'left-out';
+      /** The author. */
+      account: AccountId;
     }
   /** A notice of a newer version. */
   | {

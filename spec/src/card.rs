@@ -89,7 +89,7 @@ record! {
     pub struct Removal {
         /// The room in which the account has stayed behind.
         1 => room: RoomId,
-        /// The removed account.
+        /// The removed account: the receiver, or a sender who has invited the receiver without knowing of the removal.
         2 => account: AccountId,
         /// A time at which the account was out. A device that has seen a later addition ignores the news.
         3 => time: Millis,

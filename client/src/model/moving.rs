@@ -92,7 +92,7 @@ pub enum ChatNotice {
         /// The new hub.
         hub: Domain,
     },
-    /// A move of the group has brought a removed person back.
+    /// A removed person can still read the group because of a move.
     RemovedIsBack {
         /// The person.
         account: AccountId,
@@ -204,6 +204,11 @@ pub enum ChatNotice {
         /// The new hub.
         hub: Domain,
     },
+    /// A member went on writing without this account, because an outage or a restore had kept its addition from their device.
+    LeftOut {
+        /// The author.
+        account: AccountId,
+    },
     /// A notice of a newer version.
     #[serde(other)]
     Unknown,
@@ -231,6 +236,7 @@ impl ChatNotice {
             | Self::RemovedIsBack { account }
             | Self::NeedsAdmin { account }
             | Self::NotFollowed { account }
+            | Self::LeftOut { account }
             | Self::Readmission { account, .. }
             | Self::Missing { account, .. }
             | Self::Unavailable { account, .. }
@@ -269,6 +275,9 @@ impl ChatNotice {
             ),
             Self::NotFollowed { .. } => {
                 format!("{who} has not followed the move of this group, and does not get its new messages")
+            }
+            Self::LeftOut { .. } => {
+                format!("{who} learned late that you had joined, so you did not get their earlier messages")
             }
             Self::NotArrived { aliases } => not_arrived_line(aliases),
             Self::NeedsAdmin { .. } => {

@@ -25,7 +25,7 @@ use crate::model::room::RoomEvent;
 use crate::model::room_change::{ChangeState, RoomChange};
 use crate::model::room_summary::RoomState;
 use crate::vault::account::records;
-use crate::vault::delivery::{receipts, sent_counts, slot_state};
+use crate::vault::delivery::{sent_counts, slot_state};
 use crate::vault::messages::order::EventTime;
 use crate::vault::people::{contacts, profiles, requests, wanted_chains};
 use crate::vault::rooms::members::MemberRow;
@@ -141,9 +141,7 @@ pub(crate) async fn handle(
             room_events::put(tx, &room.room, by, &told, time).await?;
         }
     }
-    for came in after.accounts.difference(&known.accounts) {
-        receipts::set_joined(tx.vault.db()?, &room.chat, came).await?;
-    }
+    membership::newcomers::note(tx, room, &after.accounts - &known.accounts).await?;
     if !change.adds.is_empty() {
         profiles::forget_introduction(tx.vault.db()?, &room.chat.to_string()).await?;
     }

@@ -24,8 +24,8 @@ use crate::model::invite_link::JoinState;
 use crate::model::message::MessageState;
 use crate::model::room::RoomEvent;
 use crate::model::room_summary::RoomState;
+use crate::vault::delivery::missing;
 use crate::vault::delivery::sent_counts::{self, Marker};
-use crate::vault::delivery::{missing, receipts};
 use crate::vault::messages::message;
 use crate::vault::messages::message::Incoming;
 use crate::vault::messages::order::{self, EventTime};
@@ -256,9 +256,7 @@ async fn compare_members(
     if came.contains(&tx.owner.account.id()) {
         return Ok(());
     }
-    for account in &came {
-        receipts::set_joined(tx.vault.db()?, &room.chat, account).await?;
-    }
+    membership::newcomers::note(tx, room, came.iter().copied().collect()).await?;
     let removed = (!gone.is_empty()).then_some(RoomEvent::Removed { by: None, accounts: gone });
     let added = (!came.is_empty()).then_some(RoomEvent::Added { by: None, accounts: came });
     for event in [removed, added].iter().flatten() {

@@ -221,9 +221,9 @@ pub(super) async fn answer(
         while left > 0 && rest.first <= rest.last {
             let (gap, resent) =
                 first_answer(&rest, sent_counts::contents(tx.vault.db()?, &rest, standing, tx.now).await?);
-            let left_out = sent_counts::left_out(tx.vault.db()?, &gap, standing, tx.now).await?;
-            undelivered::after_answer(tx, room, request, standing, &left_out).await?;
-            let lost = Some(left_out.iter().filter(|message| message.is_lost).count() as u64);
+            let omitted = sent_counts::omitted(tx.vault.db()?, &gap, standing, tx.now).await?;
+            undelivered::after_answer(tx, room, request, standing, &omitted).await?;
+            let lost = Some(omitted.iter().filter(|message| message.is_lost).count() as u64);
             (rest.first, left) = (gap.last + 1, left - 1);
             let body = BodyHash::new(rand::random());
             let sealed =

@@ -300,13 +300,10 @@ async fn note_newcomers(tx: &mut ClientTx<'_>, from: &RoomRow, to: &RoomRow) -> 
         .collect();
     // A device from a backup knows no members.
     if known.contains(&tx.owner.account.id()) {
-        for member in members::list(tx.vault.db()?, &to.room)
-            .await?
-            .iter()
-            .filter(|member| !known.contains(&member.row.account))
-        {
-            receipts::set_joined(tx.vault.db()?, &to.chat, &member.row.account).await?;
-        }
+        let present =
+            members::list(tx.vault.db()?, &to.room).await?.into_iter().map(|member| member.row.account);
+        membership::newcomers::note(tx, to, present.filter(|account| !known.contains(account)).collect())
+            .await?;
     }
     Ok(())
 }

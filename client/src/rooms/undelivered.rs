@@ -12,7 +12,7 @@ use posthouse_spec::{AccountId, DeviceId};
 use super::client_tx::ClientTx;
 use crate::error::ClientError;
 use crate::model::event::Event;
-use crate::vault::delivery::sent_counts::{LeftOut, Standing};
+use crate::vault::delivery::sent_counts::{Omitted, Standing};
 use crate::vault::delivery::{outbox, receipts, undelivered};
 use crate::vault::messages::message;
 use crate::vault::messages::unattributed::Unattributed;
@@ -63,10 +63,10 @@ pub(super) async fn after_answer(
     room: &RoomRow,
     request: &Unattributed,
     standing: Standing,
-    left_out: &[LeftOut],
+    omitted: &[Omitted],
 ) -> Result<(), ClientError> {
     let (own, asker) = (tx.owner.account.id(), &request.account);
-    for &LeftOut { local, is_lost } in left_out {
+    for &Omitted { local, is_lost } in omitted {
         let db = tx.vault.db()?;
         if !outbox::is_shown(db, local).await? {
             continue;

@@ -89,6 +89,7 @@ export function noticeText(notice, shown, ownAccount) {
       return t('notice.move-offered', {who, hub: notice.hub});
     case 'removed-is-back':
     case 'not-followed':
+    case 'left-out':
     case 'needs-admin':
       return t(`notice.${notice.notice}`, {who});
     case 'not-arrived': {

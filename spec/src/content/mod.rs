@@ -23,7 +23,7 @@ pub use external::{BLOB_ENCRYPTION, ExternalPart};
 pub use extras::Extras;
 pub use fact::{Fact, Pin, Profile, Timer};
 pub use link_preview::LinkPreview;
-pub use moving::{BannedHome, ChainNews, Count, Gap, Head, Newest, Readmission, Resent};
+pub use moving::{BannedHome, ChainNews, Count, Gap, Head, LeftOut, Newest, Readmission, Resent};
 pub use own_devices::{HISTORY, HistoryOffer, OwnHistory, OwnRecord, OwnRecords, RECORDS};
 pub use resend::{AGAIN, Again, UNREAD, Unread};
 pub use room_info::{LEAVE, ROOM_INFO, RoomInfo};

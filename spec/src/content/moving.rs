@@ -3,7 +3,7 @@
 use crate::account::Chain;
 use crate::cbor::{List, Octets};
 use crate::limits::{MAX_ANCESTORS, MAX_BODY, MAX_UNREAD};
-use crate::{AccountId, ChainSeq, DeviceId, Domain, Epoch, MessageId, RoomId, record};
+use crate::{AccountId, ChainSeq, DeviceId, Domain, Epoch, MessageId, Millis, RoomId, record};
 
 record! {
     /// Position of a text, edit, reaction or deletion among those of its device in its room.
@@ -88,5 +88,15 @@ record! {
         1 => version: u64,
         /// `true` if they wait until an admin adds them.
         2 => by_admin: bool,
+    }
+}
+
+record! {
+    /// A member of a group for whom the sender's earlier messages were not encrypted.
+    pub struct LeftOut {
+        /// The member.
+        1 => account: AccountId,
+        /// The time of the last such text.
+        2 => time: Millis,
     }
 }

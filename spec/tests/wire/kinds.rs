@@ -109,6 +109,7 @@ const PLAIN: &[Kind] = kinds!(recode {
     "link-preview" = posthouse_spec::content::LinkPreview,
     "count" = posthouse_spec::content::Count,
     "newest" = posthouse_spec::content::Newest,
+    "left-out" = posthouse_spec::content::LeftOut,
     "banned-home" = posthouse_spec::content::BannedHome,
     "membership" = room::Membership,
     "dated-right" = room::DatedRight,

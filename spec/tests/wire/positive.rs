@@ -4,8 +4,8 @@ use posthouse_spec::account::EventBody;
 use posthouse_spec::card::{JoinAnswer, JoinOutcome};
 use posthouse_spec::client::{Refusal, socket};
 use posthouse_spec::content::{
-    Again, BannedHome, ChainNews, Count, Extras, Gap, Head, Newest, OwnRecords, Pin, Profile, Readmission,
-    Resent, RoomInfo, Timer, Unread,
+    Again, BannedHome, ChainNews, Count, Extras, Gap, Head, LeftOut, Newest, OwnRecords, Pin, Profile,
+    Readmission, Resent, RoomInfo, Timer, Unread,
 };
 use posthouse_spec::directory::{
     DirectoryAnswer, DirectoryPage, DirectoryRequest, DirectorySearch, FollowedTeam, ListedGroup,
@@ -484,7 +484,10 @@ fn moving(set: &mut VectorSet) {
     set.one("dated-right", "the decision to promote somebody", &promoted);
     let banned = BannedHome { account: alice(), home: "a.example".parse().expect("a domain") };
     set.one("banned-home", "the relay of a banned account", &banned);
+    let left_out = LeftOut { account: alice(), time: added.time };
+    set.one("left-out", "a member of whose addition the sender has learned late", &left_out);
     let decisions = Unread {
+        left_out: Some(list(vec![left_out])),
         memberships: Some(list(vec![added])),
         rights: Some(list(vec![promoted])),
         former: Some(list(vec![room()])),

@@ -137,6 +137,7 @@ fn a_member_who_arrives_late_gets_what_a_newcomer_has_written() {
         world.say("finn", &Conversation::Room(world["finn"].id_of(&group).await), "hello").await;
         world.restore_links();
         world.gets("adam", &Conversation::Room(group), "hello").await;
+        assert_eq!(world["adam"].count_lines(&Conversation::Room(group), "you did not get").await, 0);
     });
 }
 

@@ -1,15 +1,17 @@
 //! The decisions in commits. A commit that adds or removes an account names the decision that it carries out, which may be an old one.
 
+use std::collections::BTreeSet;
+
 use posthouse_spec::policy::{Change, Member};
 use posthouse_spec::room::{Membership, MembershipState, Role};
 use posthouse_spec::{AccountId, Millis};
 
-use super::{apply, arrivals, rules};
+use super::{apply, arrivals, newcomers, rules};
 use crate::error::ClientError;
 use crate::model::room_change::{RoomChange, Who};
 use crate::rooms::client_tx::ClientTx;
 use crate::rooms::{lineage, owners, rights, team_rule};
-use crate::vault::delivery::sent_counts;
+use crate::vault::delivery::{receipts, sent_counts};
 use crate::vault::rooms::changes::Automatic;
 use crate::vault::rooms::room::RoomRow;
 use crate::vault::rooms::{
@@ -32,12 +34,20 @@ pub(crate) async fn take(
     came: &[AccountId],
     gone: &[AccountId],
 ) -> Result<(), ClientError> {
-    let mut new = Vec::new();
+    let (mut new, mut newly_awaited) = (Vec::new(), BTreeSet::new());
     for leaf in came.iter().filter_map(|account| leaf_of(&commit.change.adds, account)).collect::<Vec<_>>() {
+        let was_out = memberships::is_out(tx.vault.db()?, &room.chat, &leaf.account).await?;
         let is_news = learn(tx, room, commit, &leaf.account, MembershipState::Added).await?;
         if room.is_current() {
             new.extend((!arrive(tx, room, &leaf.account).await?).then_some(leaf.account));
         } else if is_news {
+            if !memberships::belongs(tx.vault.db()?, room, &leaf.account).await? {
+                newly_awaited.insert(leaf.account);
+                // The user may have written to a former member before learning of the removal, and must see that loss.
+                if !was_out {
+                    receipts::set_joined(tx.vault.db()?, &room.chat, &leaf.account).await?;
+                }
+            }
             apply::expect(tx, room, &leaf.account, &leaf.home).await?;
             sent_counts::add_device(tx.vault.db()?, &room.room, &leaf.device).await?;
             if lineage::founding(tx, room).await?.is_some_and(|next| next.previous == room.room) {
@@ -46,6 +56,7 @@ pub(crate) async fn take(
             }
         }
     }
+    newcomers::note_left_out(tx, room, newly_awaited).await?;
     for leaf in gone.iter().filter_map(|account| leaf_of(&commit.change.removes, account)).collect::<Vec<_>>()
     {
         let has_left = commit.change.left.contains(&leaf.leaf);

@@ -8,5 +8,6 @@ pub(crate) mod apply;
 pub(crate) mod arrivals;
 pub(crate) mod commits;
 pub(crate) mod left_behind;
+pub(crate) mod newcomers;
 pub(crate) mod rules;
 pub(crate) mod statements;

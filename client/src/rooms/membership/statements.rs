@@ -6,7 +6,7 @@ use posthouse_spec::limits::{MAX_MEMBERSHIPS, MAX_UNREAD};
 use posthouse_spec::room::{Membership, MembershipState, Role, RoomContext};
 use posthouse_spec::{AccountId, Millis};
 
-use super::{apply, arrivals, rules};
+use super::{apply, arrivals, newcomers, rules};
 use crate::error::{ClientError, VaultError};
 use crate::model::room_change::{ChangeState, RoomChange};
 use crate::rooms::client_tx::ClientTx;
@@ -47,8 +47,10 @@ pub(crate) async fn announce(tx: &mut ClientTx<'_>, room: &RoomRow) -> Result<()
         stated.extend(all.filter(is_recent).take(MAX_MEMBERSHIPS).collect::<Vec<_>>());
     }
     tell(tx, room, &stated).await?;
+    let recently = Millis(now.0.saturating_sub(RECENT_MS));
+    newcomers::announce(tx, room, recently).await?;
     if is_admin || has_moved && has_founded(tx, room).await? {
-        let rights = rights::statements::in_force(tx, room, Millis(now.0.saturating_sub(RECENT_MS))).await?;
+        let rights = rights::statements::in_force(tx, room, recently).await?;
         let former = successors::former_rooms(tx.vault.db()?, &room.chat).await?;
         let former = List::new(former.into_iter().take(MAX_UNREAD).collect()).ok();
         tx.tell_of_members(&room.room, &Unread { rights, former, ..Unread::default() }).await?;
@@ -115,6 +117,9 @@ pub(crate) async fn take(
     let own = tx.owner.account.id();
     if said.unfollowed == Some(room.current) && by != own {
         arrivals::show_unfollowed(tx, room, by).await?;
+    }
+    if let Some(members) = &said.left_out {
+        newcomers::take(tx, room, by, members).await?;
     }
     let stated = match (&said.memberships, said.removed, &said.awaited) {
         (Some(stated), ..) => stated.to_vec(),

@@ -59,6 +59,7 @@ const MIGRATIONS: &[(i64, &str, &str)] = &[
     (42, "claimed ancestors", include_str!("../../../migrations/0042_claimed_ancestors.sql")),
     (43, "removal cards", include_str!("../../../migrations/0043_removal_cards.sql")),
     (44, "staying behind", include_str!("../../../migrations/0044_staying_behind.sql")),
+    (45, "left out", include_str!("../../../migrations/0045_left_out.sql")),
 ];
 
 /// The table of applied migrations, in the format of sqlx, by which earlier versions recognise a newer vault.

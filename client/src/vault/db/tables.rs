@@ -145,6 +145,7 @@ pub(crate) const EXCLUDED_TABLES: &[&str] = &[
     "send_keys",
     "sent_counts",
     "audience",
+    "left_out",
     "markers",
     "heard_counts",
     "missing",
@@ -210,6 +211,7 @@ const DEVICE_TABLES: &[&str] = &[
     "renewals",
     "sent_counts",
     "audience",
+    "left_out",
     "markers",
     "heard_counts",
     "missing",
@@ -225,7 +227,7 @@ const DEVICE_TABLES: &[&str] = &[
 /// Those of them that a move keeps: the last state of each group, and what the user wants there.
 const GROUP_TABLES: &[&str] = &["contexts", "members", "changes", "leavings"];
 /// Those that a move also keeps if the device stays the same, so that lost messages can come again.
-const COUNT_TABLES: &[&str] = &["stays", "sent_counts", "audience", "heard_counts", "missing"];
+const COUNT_TABLES: &[&str] = &["stays", "sent_counts", "audience", "left_out", "heard_counts", "missing"];
 /// Time that a room has to add a new device, milliseconds. After that, messages for it take another
 /// way.
 const AWAITED_MS: u64 = 60_000;

@@ -1,5 +1,6 @@
 //! Tables of outgoing data: queued messages, ciphertexts, receipts and slots.
 
+pub(crate) mod left_out;
 pub(crate) mod missing;
 pub(crate) mod outbox;
 pub(crate) mod outgoing;

@@ -1,5 +1,7 @@
 //! Tables of the counts of this device's messages, of the devices that may ask for them again, and of wanted markers.
 
+use std::collections::BTreeSet;
+
 use posthouse_crypto::Account;
 use posthouse_spec::account::EventBody;
 use posthouse_spec::content::{Gap, Newest};
@@ -66,6 +68,37 @@ pub(crate) async fn newest_of_conversation(
          WHERE r.conversation = (SELECT conversation FROM rooms WHERE room = ?) AND s.sealed >= ? ORDER BY s.seq DESC LIMIT +?",
     ).bind(room.as_bytes().as_slice()).bind(int(now.0.saturating_sub(COUNTS_KEPT_MS))).bind(int(MAX_UNREAD as u64));
     rows.fetch_all(db).await?.iter().rev().map(read_newest).collect()
+}
+
+/// The last text of this device in a conversation that its relay has accepted.
+pub(crate) struct LastText {
+    pub(crate) sealed: Millis,
+    /// The devices that may ask for the text.
+    pub(crate) audience: BTreeSet<DeviceId>,
+}
+
+pub(crate) async fn last_text(
+    db: &mut SqliteConnection,
+    room: &RoomId,
+) -> Result<Option<LastText>, VaultError> {
+    let text = sql::query(
+        "SELECT s.seq, s.sealed FROM rooms r CROSS JOIN sent_counts s ON s.seq = (
+             SELECT c.seq FROM sent_counts c CROSS JOIN messages m USING (local)
+             WHERE c.room = r.room AND m.kind = 'text' AND (m.state = 'accepted' OR m.state = 'failed' AND m.number IS NOT NULL)
+             ORDER BY c.count DESC LIMIT 1)
+         WHERE r.conversation = (SELECT conversation FROM rooms WHERE room = ?) ORDER BY s.seq DESC LIMIT 1",
+    );
+    let Some(text) = text.bind(room.as_bytes().as_slice()).fetch_optional(&mut *db).await? else {
+        return Ok(None);
+    };
+    let devices = sql::query(
+        "SELECT device FROM audience JOIN rooms USING (conversation) WHERE room = ? AND since < ?",
+    );
+    let devices =
+        devices.bind(room.as_bytes().as_slice()).bind(int(number(&text, "seq")?)).fetch_all(db).await?;
+    let audience =
+        devices.iter().map(|row| id(row, "device", DeviceId::from_slice)).collect::<Result<_, _>>()?;
+    Ok(Some(LastText { sealed: Millis(number(&text, "sealed")?), audience }))
 }
 
 /// Returns the rooms and the ids with which a message was counted, newest first.
@@ -155,7 +188,7 @@ pub(crate) async fn contents(
 }
 
 /// A message in a gap that is not sent again.
-pub(crate) struct LeftOut {
+pub(crate) struct Omitted {
     pub(crate) local: u64,
     /// Whether it was meant for the device that asks. Otherwise the account has no right to it.
     pub(crate) is_lost: bool,
@@ -163,12 +196,12 @@ pub(crate) struct LeftOut {
 
 /// Returns the messages in a gap that a device will never get. Those that were deleted for everybody, were never sent, or have a
 /// newer count in another room are no loss.
-pub(crate) async fn left_out(
+pub(crate) async fn omitted(
     db: &mut SqliteConnection,
     gap: &Gap,
     asker: Standing,
     now: Millis,
-) -> Result<Vec<LeftOut>, VaultError> {
+) -> Result<Vec<Omitted>, VaultError> {
     let rows = sql::query(
         "SELECT s.local, s.seq > ?4 AS is_lost FROM sent_counts s LEFT JOIN messages m ON m.local = s.local
          WHERE s.room = ?1 AND s.count BETWEEN ?2 AND ?3
@@ -183,7 +216,7 @@ pub(crate) async fn left_out(
         .bind(int(now.0.saturating_sub(RETENTION_MS)))
         .bind(int(asker.arrival));
     let read =
-        |row: &SqliteRow| Ok(LeftOut { local: number(row, "local")?, is_lost: number(row, "is_lost")? == 1 });
+        |row: &SqliteRow| Ok(Omitted { local: number(row, "local")?, is_lost: number(row, "is_lost")? == 1 });
     rows.fetch_all(db).await?.iter().map(read).collect()
 }
 
