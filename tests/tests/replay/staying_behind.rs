@@ -292,3 +292,32 @@ fn a_removed_founder_tells_a_newcomer_and_an_admin_whose_removal_they_have_misse
         assert!(former.iter().all(|line| line.state != MessageState::Undecryptable), "{former:?}");
     });
 }
+
+#[test]
+fn a_newcomer_who_has_joined_a_removed_founder_is_told_at_once_and_can_join_the_real_group() {
+    story(async |world| {
+        world.add_people("olga@a finn@b dave@c").await;
+        let group = world.group("olga", "dave").await;
+        world.cut("a", "c");
+        world.change("olga", &group, "remove", "dave").await;
+        world.move_group("dave", &group).await;
+        world.change("dave", &group, "add", "finn").await;
+        world.joins("finn", &group).await;
+        world.wait(60).await;
+        world.restore_links();
+        let is_told = async || world["finn"].state(&group).await == Some(RoomState::Removed);
+        world.until("finn is told", is_told).await;
+        let chat = Conversation::Room(world["finn"].id_of(&group).await);
+        assert_eq!(
+            world["finn"].count_lines(&chat, "no longer in the group: dave@c.localhost and you").await,
+            1
+        );
+
+        world.change("olga", &group, "add", "finn").await;
+        world.joins("finn", &group).await;
+        world.wait(600).await;
+        for text in world.all_hear_each_other("olga finn", &group).await {
+            world.never_gets("dave", &text).await;
+        }
+    });
+}

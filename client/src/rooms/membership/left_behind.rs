@@ -127,27 +127,47 @@ pub(crate) async fn tell_outsiders(
     Ok(())
 }
 
-/// Handles a message in a successor that this device has closed before anybody had entered it. No admin may have been invited, so only
-/// this device can tell the people whom it has invited: of their own removal, or else of this account's, which voids the invitation.
+/// Handles a message in a closed room. This device may not be able to read who has written it.
 pub(crate) async fn tell_invited(
     tx: &mut ClientTx<'_>,
     room: &RoomRow,
     received: Millis,
 ) -> Result<(), ClientError> {
-    if room.state == RoomState::Removed
-        && room.is_current()
-        && room.first_epoch.0 == 0
-        && successors::has_moved(tx.vault.db()?, &room.room).await?
-        && is_alone(tx, room)
-    {
+    if stranded(tx, room).await?.is_some() {
         for member in members::list(tx.vault.db()?, &room.room).await? {
-            let invited = member.row.account;
-            let is_removed = removal_time(tx, room, &invited, true).await?.is_some();
-            let removed = if is_removed { invited } else { tx.owner.account.id() };
-            queue_card(tx, &room.room, &invited, removed, received).await?;
+            void_invitation(tx, room, member.row.account, received).await?;
         }
     }
     Ok(())
+}
+
+/// Returns who else has entered a room, if it is a successor that this device has founded and closed, and no admin has followed. Only
+/// this device can tell the people whom it has invited there.
+async fn stranded(tx: &mut ClientTx<'_>, room: &RoomRow) -> Result<Option<BTreeSet<AccountId>>, ClientError> {
+    let (db, own) = (tx.vault.db()?, tx.owner.account.id());
+    if room.state == RoomState::Removed
+        && room.is_current()
+        && room.first_epoch.0 == 0
+        && successors::has_moved(db, &room.room).await?
+        && let Some(context) = owners::decided_context(db, &room.room).await?
+    {
+        let entered = entered_leaves(tx, room, &context);
+        let others = entered.iter().map(|(_, account, _)| *account).filter(|account| *account != own);
+        return Ok(rules::is_founder_without_admins(&entered, &own).then(|| others.collect()));
+    }
+    Ok(None)
+}
+
+/// Tells somebody of their own removal, or else of this account's.
+async fn void_invitation(
+    tx: &mut ClientTx<'_>,
+    room: &RoomRow,
+    invited: AccountId,
+    time: Millis,
+) -> Result<(), ClientError> {
+    let is_removed = removal_time(tx, room, &invited, true).await?.is_some();
+    let removed = if is_removed { invited } else { tx.owner.account.id() };
+    queue_card(tx, &room.room, &invited, removed, time).await
 }
 
 /// Records which removed people are in a room again because its relay has lost commits. The relay shows no `roster` to a device that
@@ -312,6 +332,9 @@ async fn obey_card(
     };
     let (Some(mut current), Ok(removal)) = (current, signed.peek()) else { return Ok(()) };
     close_on_word_of(tx, &mut current, &removal).await?;
+    for invited in stranded(tx, &current).await?.unwrap_or_default() {
+        void_invitation(tx, &current, invited, received).await?;
+    }
     let own = tx.owner.account.now();
     // The copy is received later, so a date in the future would outweigh an addition in between.
     if own.devices().len() > 1 && removal.time <= received {
@@ -344,7 +367,9 @@ async fn close_on_word_of(
         format!("{sender} was removed from the group, so their invitation does not count")
     };
     closed::close(tx, room, RoomState::Removed, &reason).await?;
-    let removed = RoomEvent::Removed { by: None, accounts: vec![card.account] };
+    let mut accounts = vec![card.account, own];
+    accounts.dedup();
+    let removed = RoomEvent::Removed { by: None, accounts };
     room_events::put(tx, &room.room, None, &removed, EventTime::Decided(None)).await
 }
 
