@@ -192,15 +192,15 @@ async fn into_room(tx: &mut ClientTx<'_>, room: &mut RoomRow, item: &Delivery) -
         roster_checks::suspect(tx.vault.db()?, Some(&room.room), now).await?;
         tx.work = true;
     }
+    if let Delivery::Message(message) = item {
+        left_behind::tell_invited(tx, room, message.received).await?;
+    }
     // The item may be of another branch of the room. If it is, its author repeats it in the successor.
     if roster_checks::find_suspect(tx.vault.db()?, &room.room).await?.is_some() {
         if room.is_current() {
             tx.defer(&room.room, item).await?;
         }
         return left_behind::send_cards(tx, room).await;
-    }
-    if let Delivery::Message(message) = item {
-        left_behind::tell_invited(tx, room, message.received).await?;
     }
     // A room that lost its state still decrypts what it can.
     if desync::ignores(tx, room, item).await? {

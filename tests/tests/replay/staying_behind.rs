@@ -321,3 +321,30 @@ fn a_newcomer_who_has_joined_a_removed_founder_is_told_at_once_and_can_join_the_
         }
     });
 }
+
+#[test]
+fn a_founder_who_is_removed_from_the_winner_tells_a_removed_person_who_enters_the_loser() {
+    story(async |world| {
+        world.add_people("olga@a bob@b dave@c").await;
+        let group = world.group("olga", "bob dave").await;
+        world.cut("a", "c");
+        world.move_group("dave", &group).await;
+        world.wait(30).await;
+        world.offline("dave").await;
+        world.restore_links();
+        world.change("olga", &group, "remove", "bob").await;
+        world.wait(120).await;
+        world.move_group("olga", &group).await;
+        world.wait(30).await;
+        world.online("dave").await;
+        world.wait(30).await;
+        world.change("olga", &group, "remove", "dave").await;
+        world.wait(700).await;
+        world.accept_all("bob").await;
+        let is_told = async || {
+            world["bob"].count_lines(&Conversation::Room(group), "dave@c.localhost added you").await == 1
+                && world["bob"].state(&group).await == Some(RoomState::Removed)
+        };
+        world.until("bob is told", is_told).await;
+    });
+}

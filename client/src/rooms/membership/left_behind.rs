@@ -127,27 +127,29 @@ pub(crate) async fn tell_outsiders(
     Ok(())
 }
 
-/// Handles a message in a closed room. This device may not be able to read who has written it.
+/// Handles a message in a room where people may be [`stranded`]. This device may not be able to read who has written it.
 pub(crate) async fn tell_invited(
     tx: &mut ClientTx<'_>,
     room: &RoomRow,
     received: Millis,
 ) -> Result<(), ClientError> {
     if stranded(tx, room).await?.is_some() {
-        for member in members::list(tx.vault.db()?, &room.room).await? {
+        let (own, invited) = (tx.owner.account.id(), members::list(tx.vault.db()?, &room.room).await?);
+        for member in invited.iter().filter(|member| member.row.account != own) {
             void_invitation(tx, room, member.row.account, received).await?;
         }
     }
     Ok(())
 }
 
-/// Returns who else has entered a room, if it is a successor that this device has founded and closed, and no admin has followed. Only
-/// this device can tell the people whom it has invited there.
+/// Returns who else has entered a successor that this device has founded, if this account is removed, no admin has followed, and no
+/// later room continues it. Only this device can tell the people whom it has invited there.
 async fn stranded(tx: &mut ClientTx<'_>, room: &RoomRow) -> Result<Option<BTreeSet<AccountId>>, ClientError> {
     let (db, own) = (tx.vault.db()?, tx.owner.account.id());
-    if room.state == RoomState::Removed
-        && room.is_current()
-        && room.first_epoch.0 == 0
+    if room.first_epoch.0 == 0
+        && (room.state == RoomState::Removed || !room.is_current())
+        && room::by_id(db, &room.current).await?.is_some_and(|current| current.state == RoomState::Removed)
+        && !successors::ancestors(db, &room.current).await?.contains(&room.room)
         && successors::has_moved(db, &room.room).await?
         && let Some(context) = owners::decided_context(db, &room.room).await?
     {
