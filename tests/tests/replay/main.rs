@@ -12,6 +12,7 @@ mod invite_links;
 mod late_additions;
 mod leavers;
 mod lives;
+mod lost_removals;
 mod memberships;
 mod missed_changes;
 mod moves;

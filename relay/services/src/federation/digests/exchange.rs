@@ -1,13 +1,13 @@
 //! State of the digest exchange, and the events that the federation node reports to it. The event
 //! handlers never block.
 
-use std::collections::BTreeSet;
+use std::collections::BTreeMap;
 
 use parking_lot::{Mutex, MutexGuard};
 use posthouse_federation::Clock;
 use posthouse_relay_store::Store;
-use posthouse_spec::Domain;
 use posthouse_spec::peer::digest::DigestBundle;
+use posthouse_spec::{Domain, RoomId};
 use tokio::sync::Notify;
 
 use super::known::KnownRooms;
@@ -18,6 +18,9 @@ use crate::network::Network;
 /// next connection, or through gossip.
 const MAX_CONNECTED: usize = 4096;
 
+/// Relays that wait for a comparison, each with the last room that was compared already.
+type Comparisons = BTreeMap<Domain, Option<RoomId>>;
+
 /// Compares the state of shared rooms with other relays.
 pub struct DigestExchange {
     pub(super) store: Store,
@@ -25,8 +28,9 @@ pub struct DigestExchange {
     pub(super) network: Network,
     pub(super) clock: Clock,
     known: Mutex<KnownRooms>,
-    connected: Mutex<BTreeSet<Domain>>,
+    connected: Mutex<Comparisons>,
     connected_changed: Notify,
+    pub(super) interrupted: Mutex<Comparisons>,
 }
 
 impl DigestExchange {
@@ -34,7 +38,16 @@ impl DigestExchange {
     #[must_use]
     pub fn new(store: Store, rooms: RoomService, network: Network, clock: Clock) -> Self {
         let (known, connected, connected_changed) = (Mutex::default(), Mutex::default(), Notify::new());
-        Self { store, rooms, network, clock, known, connected, connected_changed }
+        Self {
+            store,
+            rooms,
+            network,
+            clock,
+            known,
+            connected,
+            connected_changed,
+            interrupted: Mutex::default(),
+        }
     }
 
     pub(super) fn known(&self) -> MutexGuard<'_, KnownRooms> {
@@ -43,15 +56,22 @@ impl DigestExchange {
 
     /// Handles a new connection to a relay that supports digests.
     pub fn relay_connected(&self, relay: &Domain) {
+        self.schedule(relay, None);
+    }
+
+    pub(super) fn schedule(&self, relay: &Domain, after: Option<RoomId>) {
         let mut connected = self.connected.lock();
         if connected.len() < MAX_CONNECTED {
-            connected.insert(relay.clone());
+            connected
+                .entry(relay.clone())
+                .and_modify(|waiting| *waiting = after.min(*waiting))
+                .or_insert(after);
         }
         drop(connected);
         self.connected_changed.notify_one();
     }
 
-    pub(super) async fn next_connected(&self) -> Domain {
+    pub(super) async fn next_connected(&self) -> (Domain, Option<RoomId>) {
         loop {
             let (first, more) = {
                 let mut connected = self.connected.lock();
