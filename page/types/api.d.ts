@@ -3264,6 +3264,14 @@ export type ChatNotice =
       /** The author. */
       account: AccountId;
     }
+  /** This device went on writing without new members, because it did not know of their addition yet. */
+  | {
+      notice: 'written-without';
+      /** One of them. */
+      account: AccountId;
+      /** Number of the others. */
+      others: number;
+    }
   /** A notice of a newer version. */
   | {
       notice: 'unknown';

@@ -209,6 +209,13 @@ pub enum ChatNotice {
         /// The author.
         account: AccountId,
     },
+    /// This device went on writing without new members, because it did not know of their addition yet.
+    WrittenWithout {
+        /// One of them.
+        account: AccountId,
+        /// Number of the others.
+        others: u64,
+    },
     /// A notice of a newer version.
     #[serde(other)]
     Unknown,
@@ -237,6 +244,7 @@ impl ChatNotice {
             | Self::NeedsAdmin { account }
             | Self::NotFollowed { account }
             | Self::LeftOut { account }
+            | Self::WrittenWithout { account, .. }
             | Self::Readmission { account, .. }
             | Self::Missing { account, .. }
             | Self::Unavailable { account, .. }
@@ -278,6 +286,12 @@ impl ChatNotice {
             }
             Self::LeftOut { .. } => {
                 format!("{who} learned late that you had joined, so you did not get their earlier messages")
+            }
+            Self::WrittenWithout { others, .. } => {
+                format!(
+                    "{} did not get your earlier messages, because this device did not know of their addition yet",
+                    with(others)
+                )
             }
             Self::NotArrived { aliases } => not_arrived_line(aliases),
             Self::NeedsAdmin { .. } => {

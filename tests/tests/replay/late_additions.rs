@@ -44,6 +44,16 @@ async fn notices(world: &mut World, group: &RoomId) -> usize {
             assert!(!world["adam"].receivers(&sent).await.contains(&world["finn"].account), "{text}");
         }
     }
+    let lines =
+        world["adam"].history(&Conversation::Room(*group)).await.into_iter().filter_map(|line| line.text);
+    let mut later = lines.skip_while(|line| line != "unaware").peekable();
+    if later.peek().is_some() {
+        let explains =
+            |line: String| line.contains("added finn") || line.contains("did not get your earlier");
+        assert!(later.any(explains), "Adam's chat suggests that Finn has got the text");
+    } else {
+        assert_eq!(world["adam"].count_lines(&Conversation::Room(*group), "did not get").await, 0);
+    }
     notices
 }
 

@@ -1,6 +1,6 @@
-//! Tells newcomers that this device went on writing without them, because an outage or a restore had kept their addition from it.
+//! Tells both sides that this device went on writing without newcomers, because an outage or a restore had kept their addition from it.
 //!
-//! They do not get those messages later. The author did not see them in the group, and only others vouch for the date of the addition.
+//! The newcomers do not get those messages later. The author did not see them in the group, and only others vouch for the date of the addition.
 
 use std::collections::BTreeSet;
 
@@ -49,15 +49,22 @@ pub(super) async fn note_left_out(
     for leaf in leaves.iter().filter(|leaf| last.audience.contains(&leaf.member.device)) {
         accounts.remove(&leaf.member.account);
     }
-    let time = tx.relay_time(last.sealed);
+    let (time, own, mut shown) = (tx.relay_time(last.sealed), tx.owner.account.id(), Vec::new());
     for account in accounts {
         let db = tx.vault.db()?;
+        let added = memberships::of(db, &room.chat, &account).await?;
         // The addition may have taken effect much later than it was decided. Only the newcomer knows when.
-        if time > memberships::of(db, &room.chat, &account).await?.membership.time.after(CROSSING_MS) {
+        if time > added.membership.time.after(CROSSING_MS) {
             left_out::put(db, &room.room, &LeftOut { account, time }).await?;
             sent_counts::want_marker(db, &room.current, Marker::IfCounted).await?;
             tx.work = true;
+            // Without a source, the time of the addition is unknown, and its line in the chat follows the texts.
+            shown.extend(added.source.is_some_and(|source| source != own).then_some(account));
         }
+    }
+    if let [account, others @ ..] = &shown[..] {
+        let notice = ChatNotice::WrittenWithout { account: *account, others: others.len() as u64 };
+        room_events::put_notice(tx, &room.current, notice).await?;
     }
     Ok(())
 }
