@@ -25,7 +25,7 @@ use crate::rooms::client_tx::ClientTx;
 use crate::rooms::offers::Verdict;
 use crate::rooms::own_commit::failed;
 use crate::rooms::successor::Purpose;
-use crate::rooms::{offers, owners};
+use crate::rooms::{offers, owners, switch};
 use crate::rooms::{readmission, successor};
 use crate::vault::db::sql::SqliteConnection;
 use crate::vault::people::suspensions;
@@ -171,7 +171,7 @@ impl Client {
                 Some(tx.now),
             )
             .await?;
-            successor::relink(&mut tx, &row.room).await?;
+            switch::relink(&mut tx, &row.room).await?;
             let current = group(tx.vault.db()?, room).await?;
             offers::tell_unfollowed(&mut tx, &current, row.room).await?;
         }

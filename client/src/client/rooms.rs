@@ -18,7 +18,7 @@ use crate::model::shown_name::Names;
 use crate::rooms::client_tx::ClientTx;
 use crate::rooms::notes::keep_if_alone;
 use crate::rooms::own_commit::failed;
-use crate::rooms::{after_commit, create, decisions, leaving, membership, plan, profile};
+use crate::rooms::{after_commit, create, leaving, membership, plan, profile, room_events};
 use crate::vault::delivery::outbox;
 use crate::vault::files::large_pictures::{self, PictureOwner};
 use crate::vault::people::contacts;
@@ -257,7 +257,7 @@ impl Client {
         if !others.is_empty() {
             leaving::queue_leave_claim(&mut tx, &row).await?;
         }
-        decisions::emit_room_changed(&mut tx, &row).await?;
+        room_events::emit_room_changed(&mut tx, &row).await?;
         self.finish(tx).await
     }
 

@@ -29,7 +29,7 @@ pub(crate) async fn take(tx: &mut ClientTx<'_>, card: &CardDelivery) -> Result<(
             return moved_accounts::take_readmit(tx, claim).await;
         }
         Ok(Card::Removal(removal)) => {
-            return membership::left_behind::take_card(tx, &removal, card.received).await;
+            return membership::received_cards::take_card(tx, &removal, card.received).await;
         }
         _ => {}
     }

@@ -5,25 +5,24 @@ use posthouse_crypto::room::RoomError;
 use posthouse_crypto::{ProvenDevices, Verified, lineage};
 use posthouse_spec::client::delivery::{DecidedDelivery, EpochEndDelivery};
 use posthouse_spec::manifest::Manifest;
-use posthouse_spec::policy::{Change, PolicyRule};
-use posthouse_spec::room::{Decided, Decision, RelayRef, RoomKind};
+use posthouse_spec::policy::{Change, Committer, PolicyRule};
+use posthouse_spec::room::{Decided, Decision, RelayRef};
 use posthouse_spec::{Domain, Epoch};
 
 use super::client_tx::{ClientTx, ItemOutcome};
 use super::device_checks::Ownership;
 use super::devices::Urgency;
+use super::room_events::emit_room_changed;
 use super::snapshot::RoomSnapshot;
-use super::{after_commit, desync, device_checks, devices};
+use super::{after_commit, desync, device_checks, devices, returns};
 use crate::error::ClientError;
 use crate::identity::manifest_chain::SignatureCheck;
 use crate::identity::{manifest_chain, verification};
-use crate::model::event::Event;
 use crate::model::room_summary::RoomState;
 use crate::vault::messages::order::EventTime;
-use crate::vault::people::contacts;
 use crate::vault::rooms::room::RoomRow;
 use crate::vault::rooms::roster_checks;
-use crate::vault::rooms::{direct_rooms, epochs, key_package_claims, own_commits, profiles, rejoins, room};
+use crate::vault::rooms::{direct_rooms, epochs, key_package_claims, own_commits, rejoins, room};
 
 /// Result of checking a decision.
 enum DecisionCheck {
@@ -167,6 +166,9 @@ async fn apply(
         }
     }
     after_commit::handle(tx, room, before, &change, is_own, EventTime::Decided(decision.time)).await?;
+    if let Committer::Member(by) = &change.committer {
+        Box::pin(returns::take_commit(tx, room, by, ended)).await?;
+    }
     if founded {
         let own = tx.owner.account.id();
         key_package_claims::remove(tx.vault.db()?, Some(&room.room), &own).await?;
@@ -220,20 +222,6 @@ async fn merge(
             Ownership::Foreign(who) => return Ok(MergeOutcome::Foreign(who)),
         }
     }
-}
-
-/// Reports that a room was created, joined or changed.
-pub(crate) async fn emit_room_changed(tx: &mut ClientTx<'_>, room: &RoomRow) -> Result<(), ClientError> {
-    if room.kind == RoomKind::Own {
-        return Ok(());
-    }
-    let peer = match &room.peer {
-        Some(peer) => contacts::alias_and_standing(tx.vault.db()?, peer).await?.0,
-        None => None,
-    };
-    let name = profiles::find(tx.vault.db()?, &room.chat).await?.map(|info| info.name);
-    tx.emit(Event::RoomChanged { room: room.chat, peer, name });
-    Ok(())
 }
 
 /// Merges an own commit with the decision from the hub's answer, after the usual checks. Returns

@@ -17,7 +17,7 @@ use super::client_tx::ClientTx;
 use super::create::create_local;
 use super::devices::Urgency;
 use super::key_packages::DEFAULT_SUITE;
-use super::{admission, clearing, devices, shared_links, successor, timers, welcome};
+use super::{admission, clearing, devices, shared_links, switch, timers, welcome};
 use crate::error::{ClientError, VaultError};
 use crate::model::event::Event;
 use crate::model::person::PersonProfile;
@@ -213,7 +213,7 @@ async fn apply(tx: &mut ClientTx<'_>, record: &Record) -> Result<(), ClientError
     match kind {
         "successor" => {
             if let Some((_, succession)) = successors::read(record) {
-                successor::relink(tx, &succession.previous).await?;
+                switch::relink(tx, &succession.previous).await?;
             }
         }
         "admitted" => {

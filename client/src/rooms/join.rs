@@ -11,12 +11,13 @@ use posthouse_spec::room::{Decision, RoomKind};
 use posthouse_spec::{AccountId, RoomId};
 
 use super::client_tx::ClientTx;
-use super::decisions::{emit_room_changed, is_hub};
+use super::decisions::is_hub;
 use super::decrypt::{drain, drain_with};
 use super::devices::Urgency;
+use super::room_events::emit_room_changed;
 use super::{
-    after_commit, device_checks, devices, introduction, leaf_renewal, lost_messages, membership, room_events,
-    successor,
+    after_commit, device_checks, devices, introduction, leaf_renewal, lost_messages, membership, returns,
+    room_events, switch,
 };
 use crate::error::ClientError;
 use crate::model::event::Event;
@@ -36,8 +37,7 @@ use crate::vault::rooms::room::RoomRow;
 use crate::vault::rooms::roster_checks;
 use crate::vault::rooms::successors;
 use crate::vault::rooms::{
-    admissions, awaited_members, claimed_ancestors, direct_rooms, foreign_devices, joins, members,
-    own_commits, room,
+    admissions, claimed_ancestors, direct_rooms, foreign_devices, joins, members, own_commits, room,
 };
 
 /// Age up to which an invitation is taken to be followed by all later commits, milliseconds.
@@ -64,11 +64,12 @@ pub(crate) async fn join(
     let account = tx.owner.account.now();
     let own = request.account == account.id();
     check(&state, request, own, welcome, hub, decision).map_err(invalid)?;
-    let before = room::by_id(tx.vault.db()?, &request.room).await?;
-    let is_back = before.as_ref().is_some_and(|before| !before.is_over());
     let previous =
         successors::find(tx.vault.db()?, &request.room).await?.map(|succession| succession.previous);
     let known_as = request.continues.or(previous).unwrap_or(request.room);
+    returns::before_joining(tx, request, welcome, &known_as).await?;
+    let before = room::by_id(tx.vault.db()?, &request.room).await?;
+    let is_back = before.as_ref().is_some_and(|before| !before.is_over());
     let chat_before = room::current(tx.vault.db()?, &known_as).await?.or(before.clone());
     let was_member = chat_before.as_ref().is_some_and(|before| !before.is_over());
     let has_asked = roster_checks::find_lacking(tx.vault.db()?, &request.room).await?.is_some();
@@ -207,34 +208,16 @@ async fn enter_chat(
     }
     after_commit::record(tx, &id).await?;
     if room.is_group() {
-        successor::relink(tx, known_as).await?;
+        switch::relink(tx, known_as).await?;
     }
     let room = room::by_id(tx.vault.db()?, &id).await?.unwrap_or(room);
     if room.is_current() {
-        successor::end_reentries(tx, &room, &room).await?;
+        switch::end_reentries(tx, &room, &room).await?;
         membership::apply::enforce(tx, &room).await?;
         lost_messages::compare(tx, &id).await?;
-    } else {
-        reopen_current(tx, &room).await?;
     }
+    returns::reopen(tx, &room, before.is_some_and(RoomRow::is_over)).await?;
     Ok(room)
-}
-
-/// Handles this account's return to a group through a room that is not the current one. If a removal without a commit has closed the
-/// current room, this device still has its leaf there, and goes on inviting the others.
-async fn reopen_current(tx: &mut ClientTx<'_>, joined: &RoomRow) -> Result<(), ClientError> {
-    let current = &joined.current;
-    if room::by_id(tx.vault.db()?, current).await?.is_some_and(|room| room.state == RoomState::Removed)
-        && tx.vault.room(current).is_ok_and(|(state, _)| state.own_leaf().is_some())
-    {
-        room::set_state(tx.vault.db()?, current, RoomState::Active, None).await?;
-        after_commit::record(tx, current).await?;
-        for account in awaited_members::all(tx.vault.db()?, &joined.chat).await? {
-            membership::apply::invite_later(tx, joined, &account).await?;
-        }
-        tx.compare_rooms_soon().await?;
-    }
-    Ok(())
 }
 
 /// Stores and shows who has come and gone while this device was out of the current room.

@@ -7,7 +7,7 @@
 //!   (`own_commit`).
 //! - A device that can no longer follow a room (`desync`) rejoins it (`rejoin`).
 //! - Messages that are lost on their way come again (`counts`, `lost_messages`), or their sender is told (`undelivered`).
-//! - A group can continue at another hub (`succession_rules`, `successor`, `offers`, `lineage`, `membership`, `rights`,
+//! - A group can continue at another hub (`succession_rules`, `successor`, `switch`, `returns`, `offers`, `lineage`, `membership`, `rights`,
 //!   `twin_chats`), and a member at another relay (`moved_accounts`, `readmission`).
 //! - A group can follow teams (`team_rule`, `team_changes`), and outlives its owners (`owners`).
 
@@ -57,6 +57,7 @@ pub(crate) mod prepare_change;
 pub(crate) mod profile;
 pub(crate) mod readmission;
 pub(crate) mod rejoin;
+mod returns;
 pub(crate) mod rights;
 pub(crate) mod roles;
 pub(crate) mod room_events;
@@ -65,6 +66,7 @@ pub(crate) mod slots;
 pub(crate) mod snapshot;
 pub(crate) mod succession_rules;
 pub(crate) mod successor;
+pub(crate) mod switch;
 pub(crate) mod team_changes;
 pub(crate) mod team_choice;
 pub(crate) mod team_leavers;

@@ -8,12 +8,12 @@ use posthouse_spec::cbor::List;
 use posthouse_spec::client::delivery::{Delivery, WelcomeDelivery};
 use posthouse_spec::content::Unread;
 use posthouse_spec::policy::{Committer, Member};
-use posthouse_spec::room::Role;
+use posthouse_spec::room::{Decided, Role};
 use posthouse_spec::{AccountId, Domain, RoomId};
 
 use super::client_tx::ClientTx;
 use super::succession_rules::GroupState;
-use super::{devices, lineage, owners, succession_rules, team_rule, welcome};
+use super::{devices, lineage, owners, returns, succession_rules, team_rule, welcome};
 use crate::error::ClientError;
 use crate::model::room_summary::RoomState;
 use crate::vault::account::records;
@@ -33,11 +33,11 @@ pub(crate) enum Verdict {
     Follow(Succession),
     /// Ask the user. It would be followed if these members turn out to be absent.
     Ask(Succession, BTreeMap<AccountId, Domain>),
-    /// It is to a group that the account is out of. The user is asked as for any other, and it continues the same chat.
+    /// It is to a group that the account is, or may be, out of. The user is asked as for any other, and it continues the same chat.
     Return(Succession),
     /// It would not be followed without a question, and has lost against the current room.
     Lost,
-    /// Only these accounts have entered its room, and none of them belongs to the group. It is kept, because this device may yet learn
+    /// Only these accounts have entered its room, and none of them as a member of the group. It is kept, because this device may yet learn
     /// that they were added again.
     Outsiders(BTreeSet<AccountId>),
     /// It cannot be judged yet, and the user is not asked.
@@ -84,6 +84,7 @@ pub(crate) async fn judge(
         founder,
         role: Role::Member,
         abandoned: false,
+        is_set_aside: false,
         skipped,
         based_on: None,
         is_acting: false,
@@ -141,30 +142,42 @@ pub(crate) async fn judge(
         Some(_)
             if successors::would_lose(tx.vault.db()?, &current.room, request.room, &succession).await? =>
         {
-            Verdict::Lost
+            returns::unconfirmed(tx, &current).await?.map_or(Verdict::Lost, |_| Verdict::Return(succession))
         }
         Some(members) => Verdict::Ask(succession, members),
     })
 }
 
-/// Returns who has entered the room of an invitation, before it or since, unless one of them belongs to the group.
+/// Returns who has entered the room of an invitation, before it or since, unless one of them was there as a member of the group.
 async fn only_outsiders(
     tx: &mut ClientTx<'_>,
     current: &RoomRow,
     welcome: &WelcomeDelivery,
 ) -> Result<Option<Vec<AccountId>>, ClientError> {
     let Ok(mut room) = Observer::from_group_info(&welcome.group_info) else { return Ok(Some(Vec::new())) };
+    let time_of = |decided: &Decided| decided.decision.peek().ok().and_then(|decision| decision.time);
+    let leaves = room.members().into_iter().map(|leaf| leaf.member);
+    let mut last_seen: BTreeMap<_, _> =
+        leaves.map(|leaf| (leaf.account, time_of(&welcome.decided))).collect();
     for held in deferred::next(tx.vault.db()?, &welcome.room, 0, MAX_ITEMS).await? {
         if let Delivery::Decided(delivery) = held.item
-            && room.judge(&delivery.decided.commit).is_ok_and(|commit| room.apply(commit).is_err())
+            && let Ok(commit) = room.judge(&delivery.decided.commit)
         {
-            break;
+            if let Committer::Member(by) = &commit.change.committer {
+                last_seen.insert(by.account, time_of(&delivery.decided));
+            }
+            if room.apply(commit).is_err() {
+                break;
+            }
         }
     }
     let leaves = room.members().into_iter().map(|leaf| leaf.member);
     let entered: Vec<_> = leaves.filter(|leaf| room.has_acted(leaf.leaf)).map(|leaf| leaf.account).collect();
     for account in &entered {
-        if memberships::belongs(tx.vault.db()?, current, account).await? {
+        let added = memberships::of(tx.vault.db()?, &current.chat, account).await?.membership.time;
+        if memberships::belongs(tx.vault.db()?, current, account).await?
+            && last_seen.get(account).copied().flatten().is_none_or(|seen| added <= seen)
+        {
             return Ok(None);
         }
     }

@@ -20,7 +20,7 @@ use super::client_tx::{ClientTx, ItemOutcome};
 use super::desync::Progress;
 use super::key_packages::leaf_identity;
 use super::own_commit::{CommitOutcome, failed};
-use super::{closed, decisions, decrypt, desync, own_commit};
+use super::{closed, decisions, decrypt, desync, own_commit, room_events};
 use crate::clock;
 use crate::context::Context;
 use crate::error::{ClientError, VaultError};
@@ -228,7 +228,7 @@ async fn give_up(
         if room.kind == RoomKind::Direct {
             reentries::put(tx.vault.db()?, &Reentry::direct(*id)).await?;
         }
-        decisions::emit_room_changed(&mut tx, &room).await?;
+        room_events::emit_room_changed(&mut tx, &room).await?;
     }
     let (events, _) = tx.commit().await?;
     context.signals.want_work();

@@ -1,13 +1,15 @@
 //! Writes system messages into a room's history, such as "alice added bob", from the user's point
-//! of view.
+//! of view, and reports that the room has changed.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use posthouse_spec::content::{Extras, MimiContent};
+use posthouse_spec::room::RoomKind;
 use posthouse_spec::{AccountId, Domain, MessageId, Millis, RoomId};
 
 use super::client_tx::ClientTx;
 use crate::error::ClientError;
+use crate::model::event::Event;
 use crate::model::moving::ChatNotice;
 use crate::model::room::RoomEvent;
 use crate::vault::messages::order::{self, EventTime};
@@ -15,7 +17,8 @@ use crate::vault::messages::retention::ConversationId;
 use crate::vault::messages::system_messages;
 use crate::vault::messages::system_messages::SystemMessage;
 use crate::vault::people::{contacts, wanted_chains};
-use crate::vault::rooms::{members, room};
+use crate::vault::rooms::room::RoomRow;
+use crate::vault::rooms::{members, profiles, room};
 
 /// Maximum number of requests for the aliases of the people in one event.
 const MAX_ALIAS_REQUESTS: usize = 32;
@@ -180,4 +183,18 @@ pub(crate) async fn name(tx: &mut ClientTx<'_>, account: &AccountId) -> Result<S
     }
     let (alias, _) = contacts::alias_and_standing(tx.vault.db()?, account).await?;
     Ok(alias.map_or_else(|| "somebody".to_owned(), |alias| alias.to_string()))
+}
+
+/// Reports that a room was created, joined or changed.
+pub(crate) async fn emit_room_changed(tx: &mut ClientTx<'_>, room: &RoomRow) -> Result<(), ClientError> {
+    if room.kind == RoomKind::Own {
+        return Ok(());
+    }
+    let peer = match &room.peer {
+        Some(peer) => contacts::alias_and_standing(tx.vault.db()?, peer).await?.0,
+        None => None,
+    };
+    let name = profiles::find(tx.vault.db()?, &room.chat).await?.map(|info| info.name);
+    tx.emit(Event::RoomChanged { room: room.chat, peer, name });
+    Ok(())
 }

@@ -1,36 +1,21 @@
-//! Continues a group in a new room: founds a successor, and switches to one (spec/moving.md).
-
-use std::collections::BTreeSet;
+//! Founds a successor, in which a group continues (spec/moving.md).
 
 use posthouse_spec::cbor::{Cbor as _, List};
 use posthouse_spec::content::{Extras, MimiContent};
-use posthouse_spec::room::{MembershipState, RelayRef, Role, RoomContext};
-use posthouse_spec::{AccountId, Epoch, RoomId};
+use posthouse_spec::room::{RelayRef, Role, RoomContext};
+use posthouse_spec::{AccountId, Epoch};
 
 use super::client_tx::ClientTx;
 use super::devices::Urgency;
 use super::own_commit::failed;
 use super::owners;
-use super::{
-    after_commit, create, decisions, devices, lineage, lost_messages, membership, moved_accounts, rights,
-    room_events,
-};
+use super::{create, devices, lineage, switch};
 use crate::error::ClientError;
-use crate::model::moving::ChatNotice;
-use crate::model::room_change::{ChangeState, RoomChange};
-use crate::model::room_summary::RoomState;
-use crate::vault::delivery::{missing, receipts, sent_counts};
-use crate::vault::messages::deferred;
 use crate::vault::people::{deleted_accounts, requests};
-use crate::vault::rooms::memberships::MembershipRow;
-use crate::vault::rooms::reentries::Reentry;
 use crate::vault::rooms::room::RoomRow;
 use crate::vault::rooms::roster_checks;
 use crate::vault::rooms::successors::Succession;
-use crate::vault::rooms::{
-    applicants, awaited_members, changes, contexts, decided_rights, foreign_devices, invite_links, members,
-    memberships, reentries, room, successors,
-};
+use crate::vault::rooms::{awaited_members, changes, room, successors};
 
 /// Why a successor is founded.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -95,6 +80,7 @@ pub(crate) async fn found(
         founder: own,
         role,
         abandoned: false,
+        is_set_aside: false,
         skipped: Vec::new(),
         based_on: Some(lineage::known_epoch(tx, base).await?.min(contained)),
         is_acting: role < Role::Owner && purpose != Purpose::TakeOver,
@@ -102,7 +88,7 @@ pub(crate) async fn found(
         is_rival: false,
     };
     successors::put(tx.vault.db()?, &id, &succession, Some(tx.now)).await?;
-    relink(tx, &previous.room).await?;
+    switch::relink(tx, &previous.room).await?;
     for account in awaited_members::all(tx.vault.db()?, &previous.chat).await? {
         changes::insert_carried(tx.vault.db()?, &id, &account, tx.now).await?;
     }
@@ -129,181 +115,4 @@ async fn contested_room(
         }
     }
     Ok(None)
-}
-
-/// Determines the current room of a group again, after a successor was joined or its record has changed.
-pub(crate) async fn relink(tx: &mut ClientTx<'_>, room: &RoomId) -> Result<(), ClientError> {
-    let before = room::current(tx.vault.db()?, room).await?;
-    successors::link(tx.vault.db()?).await?;
-    tx.work = true;
-    match (before, room::current(tx.vault.db()?, room).await?) {
-        (Some(before), Some(now)) if before.room != now.room && before.is_over() => {
-            // What the device knew of the members is outdated, and it has nothing to take along.
-            awaited_members::clear(tx.vault.db()?, &now.chat).await?;
-            memberships::forget(tx.vault.db()?, &now.chat, None).await?;
-            missing::forget(tx.vault.db()?, &before.room).await?;
-            sent_counts::add_audience(tx.vault.db()?, &now.room).await?;
-            decisions::emit_room_changed(tx, &now).await
-        }
-        (Some(before), Some(now)) if before.room != now.room => Box::pin(switch(tx, &before, &now)).await,
-        _ => Ok(()),
-    }
-}
-
-/// Takes along what waits in the room that was current, and shows what differs in the new one.
-async fn switch(tx: &mut ClientTx<'_>, from: &RoomRow, to: &RoomRow) -> Result<(), ClientError> {
-    let own = tx.owner.account.id();
-    let succession = successors::find(tx.vault.db()?, &to.room).await?;
-    let left = successors::find(tx.vault.db()?, &from.room).await?;
-    let is_withdrawn = left.as_ref().is_some_and(|left| left.abandoned);
-    let has_lost = succession.as_ref().is_none_or(|succession| succession.previous != from.room);
-    for leaving in members::leaving(tx.vault.db()?, &from.room).await? {
-        membership::apply::left(tx, to, &leaving.account, leaving.time).await?;
-    }
-    changes::move_open(tx.vault.db()?, &from.room, &to.room).await?;
-    let context = contexts::newest(tx.vault.db()?, &to.room).await?;
-    let is_inherited = !has_lost
-        && context.as_ref().is_some_and(|context| context.owners.len() == 1)
-        && owners::are_gone(tx.vault.db()?, from).await?;
-    lift_lost_removals(tx, from, to).await?;
-    if roster_checks::find_suspect(tx.vault.db()?, &from.room).await?.is_some() {
-        deferred::clear(tx.vault.db()?, &from.room).await?;
-        membership::left_behind::send_cards(tx, &RoomRow { current: to.room, ..from.clone() }).await?;
-    }
-    memberships::set_may_return(tx.vault.db()?, &to.chat, None, true).await?;
-    note_newcomers(tx, from, to).await?;
-    let awaited = awaited_members::all(tx.vault.db()?, &to.chat).await?;
-    // A device from a backup would await, and invite, people who were removed since.
-    let is_outdated = to.first_epoch.0 > 0 && lineage::is_new_device(tx, from).await?;
-    if !is_withdrawn && !is_outdated {
-        awaited_members::inherit(tx.vault.db()?, &to.chat, &from.room, &to.room).await?;
-    }
-    if is_withdrawn {
-        decided_rights::forget(tx.vault.db()?, &to.chat, None).await?;
-    } else {
-        let missed = lineage::missed_epochs(tx.vault.db()?, from, to).await?;
-        rights::repeat::set_missed(tx, &missed, from, to).await?;
-    }
-    if is_withdrawn && to.state == RoomState::Active {
-        // Nobody has kept the devices of a former room up to date.
-        foreign_devices::check_later(tx.vault.db()?, &to.room).await?;
-        for member in members::list(tx.vault.db()?, &to.room).await? {
-            devices::reconcile(tx, &to.room, &member.row.account, Urgency::Soon).await?;
-        }
-    }
-    sent_counts::add_audience(tx.vault.db()?, &to.room).await?;
-    receipts::carry_newest(tx.vault.db()?, &from.room, &to.room).await?;
-    applicants::move_all(tx.vault.db()?, &from.room, &to.room).await?;
-    invite_links::list_again(tx.vault.db()?, Some(&to.chat)).await?;
-    end_reentries(tx, from, to).await?;
-    let is_merged = succession.as_ref().is_some_and(|succession| succession.keeps_chat);
-    let by = succession.filter(|_| !is_withdrawn).map_or(own, |succession| succession.founder);
-    let founder = (is_withdrawn || has_founders_leaf(tx, to, &by)).then_some(by);
-    if let Some(account) =
-        context.filter(|_| is_inherited).and_then(|context| context.owners.first().copied())
-    {
-        room_events::put_notice(tx, &to.room, ChatNotice::Inherited { account }).await?;
-    }
-    if !is_inherited || from.hub != to.hub {
-        let notice = match founder {
-            Some(account) => ChatNotice::GroupMoved { account, hub: to.hub.clone() },
-            None => ChatNotice::HubChanged { hub: to.hub.clone() },
-        };
-        room_events::put_notice(tx, &to.room, notice).await?;
-    }
-    // The founder has not made the changes since the backup, and a merged chat has the lines of both rooms.
-    if !is_outdated && !is_merged {
-        // If somebody else has invited this device, anybody may have made the differences.
-        after_commit::report_differences(tx, from, to, (by, founder), &awaited).await?;
-        if !is_withdrawn {
-            membership::arrivals::expect_invited(tx, from, to, &awaited).await?;
-        }
-    }
-    membership::apply::enforce(tx, to).await?;
-    for change in changes::in_state(tx.vault.db()?, &to.room, ChangeState::Waiting).await? {
-        if !matches!(change.change, RoomChange::Add { .. }) {
-            membership::apply::decide_without_commit(tx, to, change.id).await?;
-        }
-    }
-    for account in awaited_members::all(tx.vault.db()?, &to.chat).await? {
-        if !is_withdrawn && to.first_epoch.0 > 0 {
-            membership::apply::invite_later(tx, to, &account).await?;
-        }
-        moved_accounts::tell_founder(tx, &to.room, &account).await?;
-    }
-    lost_messages::compare(tx, &to.room).await?;
-    // This shows the others that the device has followed. It may be offline again before its leaf is renewed.
-    sent_counts::want_marker(tx.vault.db()?, &to.room, sent_counts::Marker::Always).await?;
-    decisions::emit_room_changed(tx, to).await
-}
-
-/// Checks whether the recorded founder of a room has its first leaf. Otherwise the record may only name the inviter.
-fn has_founders_leaf(tx: &mut ClientTx<'_>, room: &RoomRow, recorded: &AccountId) -> bool {
-    // A device from a backup may have no state of the room yet.
-    let Ok((state, _)) = tx.vault.room(&room.room) else { return true };
-    let first = state.members().into_iter().next().map(|leaf| leaf.member);
-    first.is_some_and(|first| first.leaf == 0 && first.home == room.hub && first.account == *recorded)
-}
-
-/// Ends the attempts to enter a chat. An owner's planned move stays while an offer is open, unless this device has founded the new room.
-pub(super) async fn end_reentries(
-    tx: &mut ClientTx<'_>,
-    from: &RoomRow,
-    to: &RoomRow,
-) -> Result<(), ClientError> {
-    let (db, own) = (tx.vault.db()?, tx.owner.account.id());
-    let stays = to.first_epoch.0 > 0
-        && !requests::offers(db, &to.room).await?.is_empty()
-        && owners::is_owner(db, &to.room, &own).await?;
-    let planned = if stays { reentries::all(db).await? } else { Vec::new() };
-    reentries::remove(db, &to.room).await?;
-    if let Some(entry) =
-        planned.into_iter().find(|entry| entry.founds && entry.attempts > 0 && entry.room == from.room)
-    {
-        reentries::put(db, &Reentry { room: to.room, ..entry }).await?;
-    }
-    Ok(())
-}
-
-/// Forgets the removals that somebody could make only because they had founded a room, if that room has lost.
-async fn lift_lost_removals(tx: &mut ClientTx<'_>, from: &RoomRow, to: &RoomRow) -> Result<(), ClientError> {
-    let db = tx.vault.db()?;
-    let Some(context) = contexts::newest(db, &to.room).await? else { return Ok(()) };
-    let Some(decided) = owners::decided_context(db, &to.room).await? else { return Ok(()) };
-    let winners = [vec![to.room], successors::ancestors(db, &to.room).await?].concat();
-    for room in [vec![from.room], successors::ancestors(db, &from.room).await?].concat() {
-        // A founder can name any room as skipped.
-        if room::by_id(db, &room).await?.is_some_and(|known| ![from.chat, to.chat].contains(&known.chat)) {
-            continue;
-        }
-        let lost = successors::find(db, &room).await?.filter(|_| !winners.contains(&room));
-        let Some(lost) = lost.filter(|lost| lost.role < Role::Owner) else { continue };
-        for MembershipRow { membership, source, .. } in memberships::all(db, &to.chat).await? {
-            if membership.state == MembershipState::Removed
-                && source == Some(lost.founder)
-                && context.role(&membership.account) >= lost.role
-                && !membership::rules::may_remove(&decided, &lost.founder, &membership.account)
-            {
-                memberships::forget(db, &to.chat, Some(&membership.account)).await?;
-            }
-        }
-    }
-    Ok(())
-}
-
-/// Records who has joined the group in a room that this device was not in. Its earlier messages were not for them.
-async fn note_newcomers(tx: &mut ClientTx<'_>, from: &RoomRow, to: &RoomRow) -> Result<(), ClientError> {
-    let known: BTreeSet<_> = members::select(tx.vault.db()?, &from.room, Some(&to.chat))
-        .await?
-        .iter()
-        .map(|member| member.row.account)
-        .collect();
-    // A device from a backup knows no members.
-    if known.contains(&tx.owner.account.id()) {
-        let present =
-            members::list(tx.vault.db()?, &to.room).await?.into_iter().map(|member| member.row.account);
-        membership::newcomers::note(tx, to, present.filter(|account| !known.contains(account)).collect())
-            .await?;
-    }
-    Ok(())
 }

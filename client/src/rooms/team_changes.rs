@@ -9,7 +9,7 @@ use posthouse_spec::{AccountId, Domain, Millis};
 use super::client_tx::ClientTx;
 use super::membership::rules::may_remove;
 use super::team_rule::ByTeam;
-use super::{decisions, membership, owners, team_choice, team_leavers, team_rule};
+use super::{membership, owners, room_events, team_choice, team_leavers, team_rule};
 use crate::error::{ClientError, VaultError};
 use crate::vault::db::sql::SqliteConnection;
 use crate::vault::people::{suspensions, wanted_chains};
@@ -136,13 +136,13 @@ pub(crate) async fn reconcile(
         }
         if judged.tie != Tie::Left && known.tie == Tie::Left {
             changes::withdraw(tx.vault.db()?, &room.room, &account, Automatic::Removal).await?;
-            decisions::emit_room_changed(tx, room).await?;
+            room_events::emit_room_changed(tx, room).await?;
         }
         ties.insert(account, judged.tie);
     }
     if !left.is_empty() {
         team_rule::report(tx, room, &rule, left, Tie::Left).await?;
-        decisions::emit_room_changed(tx, room).await?;
+        room_events::emit_room_changed(tx, room).await?;
     }
     if *context.owners == [own] && team_choice::sign(tx, room).await? {
         team_rule::repeat(tx, room).await?;

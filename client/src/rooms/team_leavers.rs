@@ -10,7 +10,7 @@ use posthouse_spec::room::Role;
 
 use super::client_tx::ClientTx;
 use super::team_rule::ByTeam;
-use super::{decisions, team_rule};
+use super::{room_events, team_rule};
 use crate::error::{ClientError, VaultError};
 use crate::vault::db::sql::SqliteConnection;
 use crate::vault::rooms::room::RoomRow;
@@ -86,5 +86,5 @@ pub(super) async fn take(
         }
     }
     team_rule::report(tx, room, &rule, news, Tie::Left).await?;
-    decisions::emit_room_changed(tx, room).await
+    room_events::emit_room_changed(tx, room).await
 }

@@ -7,7 +7,7 @@ use posthouse_spec::{AccountId, Millis, RoomId};
 
 use super::client_tx::ClientTx;
 use super::succession_rules::GroupState;
-use super::{lineage, owners, succession_rules, successor};
+use super::{lineage, owners, succession_rules, switch};
 use crate::error::ClientError;
 use crate::vault::account::records::{self, Record};
 use crate::vault::rooms::room::RoomRow;
@@ -47,6 +47,7 @@ pub(super) async fn merge(
                 founder: leaves.first().map_or(by, |leaf| leaf.member.account),
                 role: successors::rank(&first.room),
                 abandoned: false,
+                is_set_aside: false,
                 skipped,
                 based_on: None,
                 is_acting: false,
@@ -55,7 +56,7 @@ pub(super) async fn merge(
             };
             successors::put(tx.vault.db()?, &first.room, &succession, Some(time)).await?;
             keep_draft(tx, &twin.chat, &room.chat).await?;
-            successor::relink(tx, id).await?;
+            switch::relink(tx, id).await?;
         }
     }
     Ok(())

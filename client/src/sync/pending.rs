@@ -45,7 +45,7 @@ pub(super) async fn drain_room(context: &Context, emitter: &Emitter, id: RoomId)
         {
             // An item of a later epoch arrived, and the commits that lead there did not.
             rejoins::begin(tx.vault.db()?, &id, false, Millis::default()).await?;
-            tx.work = true;
+            tx.work |= rejoins::is_wanted(tx.vault.db()?, &id).await?;
         }
     }
     let (events, work) = tx.commit().await?;

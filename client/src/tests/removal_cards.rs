@@ -10,6 +10,7 @@ use super::world::{Person, World};
 use crate::identity::verification;
 use crate::rooms::client_tx::ClientTx;
 use crate::rooms::membership::left_behind;
+use crate::rooms::membership::received_cards;
 use crate::vault::rooms::{cards, removal_cards, room};
 use crate::{RoomChange, RoomState, clock};
 
@@ -29,7 +30,7 @@ async fn tell_about(
     let (time, device) = (clock::now().after(60_000), sender.device.device_id());
     let removal = Removal { room, account, time, sender: sender.account.id(), device };
     let mut tx = ClientTx::begin(to.context()).await.expect("the vault");
-    left_behind::take_card(&mut tx, &sender.device.sign(&removal), received).await.expect("taken");
+    received_cards::take_card(&mut tx, &sender.device.sign(&removal), received).await.expect("taken");
     let row = room::by_id(tx.vault.db().expect("the vault"), &room).await.expect("the vault");
     tx.commit().await.expect("the vault");
     row.expect("the room").state
@@ -51,10 +52,10 @@ async fn only_an_admins_own_card_about_this_account_closes_a_group() {
         let device = device.context().owner.device.device_id();
         let removal = Removal { room, account: id(account), time, sender: id(sender), device };
         let mut tx = ClientTx::begin(carol.context()).await.expect("the vault");
-        left_behind::take_card(&mut tx, &signer.context().owner.device.sign(&removal), time)
+        received_cards::take_card(&mut tx, &signer.context().owner.device.sign(&removal), time)
             .await
             .expect("taken");
-        left_behind::take_waiting_cards(&mut tx, &id(sender)).await.expect("taken");
+        received_cards::take_waiting_cards(&mut tx, &id(sender)).await.expect("taken");
         tx.commit().await.expect("the vault");
         assert_eq!(state(&carol, &room).await, expected);
     }

@@ -19,5 +19,6 @@ mod moves;
 mod newcomers;
 mod outages;
 mod restores;
+mod returns;
 mod staying_behind;
 mod stragglers;

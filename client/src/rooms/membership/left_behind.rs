@@ -2,22 +2,20 @@
 
 use std::collections::BTreeSet;
 
-use posthouse_crypto::verify;
 use posthouse_spec::card::{Card, Removal};
 use posthouse_spec::content::Unread;
 use posthouse_spec::limits::RETENTION_MS;
 use posthouse_spec::room::{Membership, MembershipState, Role, RoomContext};
-use posthouse_spec::{AccountId, Millis, PublicKey, RoomId, Signed};
+use posthouse_spec::{AccountId, Millis, RoomId};
 
 use super::{arrivals, rules};
 use crate::error::ClientError;
-use crate::model::room::RoomEvent;
 use crate::model::room_summary::RoomState;
 use crate::rooms::client_tx::ClientTx;
-use crate::rooms::{closed, devices, moved_accounts, owners, room_events, team_rule};
+use crate::rooms::{closed, moved_accounts, owners};
 use crate::vault::messages::order::EventTime;
+use crate::vault::people::deleted_accounts;
 use crate::vault::people::requests::RequestRow;
-use crate::vault::people::{deleted_accounts, wanted_chains};
 use crate::vault::rooms::room::RoomRow;
 use crate::vault::rooms::{
     admissions, claimed_ancestors, members, memberships, removal_cards, room, roster_checks, successors,
@@ -160,6 +158,17 @@ async fn stranded(tx: &mut ClientTx<'_>, room: &RoomRow) -> Result<Option<BTreeS
     Ok(None)
 }
 
+pub(super) async fn tell_stranded(
+    tx: &mut ClientTx<'_>,
+    room: &RoomRow,
+    time: Millis,
+) -> Result<(), ClientError> {
+    for invited in stranded(tx, room).await?.unwrap_or_default() {
+        void_invitation(tx, room, invited, time).await?;
+    }
+    Ok(())
+}
+
 /// Tells somebody of their own removal, or else of this account's.
 async fn void_invitation(
     tx: &mut ClientTx<'_>,
@@ -206,65 +215,8 @@ pub(crate) async fn send_cards(tx: &mut ClientTx<'_>, room: &RoomRow) -> Result<
     Ok(())
 }
 
-/// Processes a card. If its device is unknown, the card waits for the sender's chain: nobody announces devices in a former room.
-pub(crate) async fn take_card(
-    tx: &mut ClientTx<'_>,
-    signed: &Signed<Removal>,
-    received: Millis,
-) -> Result<(), ClientError> {
-    let Some((room, Removal { sender, device, .. })) = check_card(tx, signed, received).await? else {
-        return Ok(());
-    };
-    if devices::is_active(tx, &sender, &device).await? {
-        return obey_card(tx, room, signed, received).await;
-    }
-    let db = tx.vault.db()?;
-    if let Some(home) = team_rule::homes(db, &room).await?.get(&sender) {
-        removal_cards::put_unverified(db, &sender, signed, received).await?;
-        wanted_chains::want(db, &sender, home).await?;
-        tx.work = true;
-    }
-    Ok(())
-}
-
-/// Processes the cards that have waited for the chain of their sender.
-pub(crate) async fn take_waiting_cards(tx: &mut ClientTx<'_>, sender: &AccountId) -> Result<(), ClientError> {
-    for (signed, received) in removal_cards::take_unverified(tx.vault.db()?, sender).await? {
-        if let Some((room, removal)) = check_card(tx, &signed, received).await?
-            && devices::is_active(tx, sender, &removal.device).await?
-        {
-            obey_card(tx, room, &signed, received).await?;
-        }
-    }
-    Ok(())
-}
-
-/// Returns a card and its room if the card counts, provided that its device is the sender's.
-async fn check_card(
-    tx: &mut ClientTx<'_>,
-    signed: &Signed<Removal>,
-    received: Millis,
-) -> Result<Option<(RoomRow, Removal)>, ClientError> {
-    let Ok(removal @ Removal { room, account, time, sender, device }) = signed.peek() else {
-        return Ok(None);
-    };
-    let (db, own) = (tx.vault.db()?, tx.owner.account.id());
-    let is_open = |room: &RoomRow| room.is_group() && !room.is_over();
-    if sender != own
-        && verify(signed, &PublicKey::from(device)).is_ok()
-        && let Some(room) = room::by_id(db, &room).await?.filter(is_open)
-        && memberships::belongs(db, &room, &sender).await?
-        && last_admission(tx, &room, &sender).await? <= time.min(received)
-        && (account == own && is_believed(tx, &room, &sender).await?
-            || account == sender && rests_on_invitation(tx, &room, &sender).await?)
-    {
-        return Ok(Some((room, removal)));
-    }
-    Ok(None)
-}
-
 /// Checks whether this account is in a group only because the founder of a successor has invited it, and no admin has followed.
-async fn rests_on_invitation(
+pub(crate) async fn rests_on_invitation(
     tx: &mut ClientTx<'_>,
     room: &RoomRow,
     founder: &AccountId,
@@ -278,38 +230,14 @@ async fn rests_on_invitation(
     // Somebody who has a role is no newcomer, and may only have missed the invitation to a former room.
     let was_admitted_here = room.is_current()
         && (was_out || !ancestors.is_empty() && context.role(&own) == Role::Member)
-        && admissions::of_room(db, &room.room).await? > Some(admissions::last_former(db, room).await?);
+        && admissions::is_latest(db, room).await?;
     let mut entered = entered_leaves(tx, room, &context);
     entered.retain(|(_, account, _)| *account != own);
     Ok(was_admitted_here && rules::is_founder_without_admins(&entered, founder))
 }
 
-/// Returns the time of the admission that a card must be later than. The founder of a successor may have missed the removal, so
-/// their invitation counts against another member's card only once an admin has followed.
-async fn last_admission(
-    tx: &mut ClientTx<'_>,
-    room: &RoomRow,
-    sender: &AccountId,
-) -> Result<Millis, ClientError> {
-    let (own, db) = (tx.owner.account.id(), tx.vault.db()?);
-    let context = owners::decided_context(db, &room.current).await?;
-    if let Some(context) = context.filter(|_| room.is_current())
-        && successors::has_moved(db, &room.room).await?
-    {
-        let mut entered = entered_leaves(tx, room, &context);
-        entered.retain(|(_, account, _)| *account != own);
-        if let Some((_, founder, _)) = entered.first()
-            && founder != sender
-            && rules::is_founder_without_admins(&entered, founder)
-        {
-            return Ok(admissions::last_former(tx.vault.db()?, room).await?);
-        }
-    }
-    Ok(admissions::last(tx.vault.db()?, room).await?)
-}
-
 /// Returns the leaves of the founder and of the devices that have made a commit in a room.
-fn entered_leaves(
+pub(super) fn entered_leaves(
     tx: &mut ClientTx<'_>,
     room: &RoomRow,
     context: &RoomContext,
@@ -318,61 +246,6 @@ fn entered_leaves(
     let leaves = state.members().into_iter().map(|leaf| leaf.member);
     let entered = leaves.filter(|leaf| leaf.leaf == 0 || state.has_acted(leaf.leaf));
     entered.map(|leaf| (leaf.leaf, leaf.account, context.role(&leaf.account))).collect()
-}
-
-/// Closes the group, and passes the card on, because its sender may not know this account's newest devices.
-async fn obey_card(
-    tx: &mut ClientTx<'_>,
-    room: RoomRow,
-    signed: &Signed<Removal>,
-    received: Millis,
-) -> Result<(), ClientError> {
-    let current = if room.is_current() {
-        Some(room)
-    } else {
-        own_successor(tx, &room).await?.filter(|current| is_alone(tx, current))
-    };
-    let (Some(mut current), Ok(removal)) = (current, signed.peek()) else { return Ok(()) };
-    close_on_word_of(tx, &mut current, &removal).await?;
-    for invited in stranded(tx, &current).await?.unwrap_or_default() {
-        void_invitation(tx, &current, invited, received).await?;
-    }
-    let own = tx.owner.account.now();
-    // The copy is received later, so a date in the future would outweigh an addition in between.
-    if own.devices().len() > 1 && removal.time <= received {
-        moved_accounts::queue_card(tx.vault.db()?, &own, own.home(), &Card::Removal(signed.clone())).await?;
-        tx.work = true;
-    }
-    Ok(())
-}
-
-/// Checks whether a member's word for this account's removal counts. In a successor that no admin has entered, only the founder can tell.
-async fn is_believed(tx: &mut ClientTx<'_>, room: &RoomRow, sender: &AccountId) -> Result<bool, ClientError> {
-    let (db, own) = (tx.vault.db()?, tx.owner.account.id());
-    let Some(context) = owners::decided_context(db, &room.current).await? else { return Ok(false) };
-    let is_successor = room.is_current() && successors::has_moved(db, &room.room).await?;
-    Ok(rules::may_remove(&context, sender, &own)
-        || is_successor
-            && context.role(&own) == Role::Member
-            && rules::is_founder_without_admins(&entered_leaves(tx, room, &context), sender))
-}
-
-async fn close_on_word_of(
-    tx: &mut ClientTx<'_>,
-    room: &mut RoomRow,
-    card: &Removal,
-) -> Result<(), ClientError> {
-    let (own, sender) = (tx.owner.account.id(), room_events::name(tx, &card.sender).await?);
-    let reason = if card.account == own {
-        format!("{sender} says that you were removed from the room")
-    } else {
-        format!("{sender} was removed from the group, so their invitation does not count")
-    };
-    closed::close(tx, room, RoomState::Removed, &reason).await?;
-    let mut accounts = vec![card.account, own];
-    accounts.dedup();
-    let removed = RoomEvent::Removed { by: None, accounts };
-    room_events::put(tx, &room.room, None, &removed, EventTime::Decided(None)).await
 }
 
 /// Handles this account's removal from a former room. If no other member has entered the current one, none will, so it is closed too.
@@ -387,21 +260,32 @@ pub(crate) async fn close_unfollowed(
     if !context.is_some_and(|context| rules::may_remove(&context, &by, &own)) {
         // This device can no longer read what those who stay behind say about the move.
         arrivals::show_unfollowed(tx, &current, by).await?;
-    } else if is_alone(tx, &current) {
+    } else if is_alone(tx, &current).await? {
         closed::close_removed(tx, &mut current, by, EventTime::Decided(None)).await?;
+        tell_stranded(tx, &current, tx.time()).await?;
     }
     Ok(())
 }
 
 /// Returns the current room of a former room's group, if this device has founded it.
-async fn own_successor(tx: &mut ClientTx<'_>, former: &RoomRow) -> Result<Option<RoomRow>, ClientError> {
+pub(super) async fn own_successor(
+    tx: &mut ClientTx<'_>,
+    former: &RoomRow,
+) -> Result<Option<RoomRow>, ClientError> {
     let current = room::by_id(tx.vault.db()?, &former.current).await?;
     Ok(current.filter(|current| !former.is_current() && current.is_in_use() && current.first_epoch.0 == 0))
 }
 
-fn is_alone(tx: &mut ClientTx<'_>, room: &RoomRow) -> bool {
+/// Checks whether nobody else has entered a room, apart from people who are out of the group.
+pub(super) async fn is_alone(tx: &mut ClientTx<'_>, room: &RoomRow) -> Result<bool, ClientError> {
     let own = tx.owner.account.id();
-    tx.vault.room(&room.room).is_ok_and(|(state, _)| {
-        state.members().iter().all(|leaf| leaf.member.account == own || !state.has_acted(leaf.member.leaf))
-    })
+    let Ok((state, _)) = tx.vault.room(&room.room) else { return Ok(false) };
+    let mut others = state.members();
+    others.retain(|leaf| leaf.member.account != own && state.has_acted(leaf.member.leaf));
+    for leaf in others {
+        if !memberships::is_out(tx.vault.db()?, &room.chat, &leaf.member.account).await? {
+            return Ok(false);
+        }
+    }
+    Ok(true)
 }

@@ -9,5 +9,6 @@ pub(crate) mod arrivals;
 pub(crate) mod commits;
 pub(crate) mod left_behind;
 pub(crate) mod newcomers;
+pub(crate) mod received_cards;
 pub(crate) mod rules;
 pub(crate) mod statements;

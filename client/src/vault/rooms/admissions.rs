@@ -36,6 +36,11 @@ pub(crate) async fn last_former(db: &mut SqliteConnection, room: &RoomRow) -> Re
     Ok(last.unwrap_or(Millis(0)))
 }
 
+/// Checks whether the account's last admission was to this room, which must be the current one.
+pub(crate) async fn is_latest(db: &mut SqliteConnection, room: &RoomRow) -> Result<bool, VaultError> {
+    Ok(of_room(db, &room.room).await? > Some(last_former(db, room).await?))
+}
+
 pub(crate) async fn of_room(db: &mut SqliteConnection, room: &RoomId) -> Result<Option<Millis>, VaultError> {
     let record = records::find(db, &format!("admitted/{room}")).await?;
     Ok(record.and_then(|record| record.value?.parse().ok()).map(Millis))

@@ -2,6 +2,7 @@
 
 use posthouse_spec::{Millis, RoomId};
 
+use super::successors;
 use crate::error::VaultError;
 use crate::vault::db::columns::{id, int, number, optional_number};
 use crate::vault::db::sql::{self, SqliteConnection, SqliteRow};
@@ -28,13 +29,16 @@ pub(crate) async fn begin(
     lost: bool,
     due: Millis,
 ) -> Result<(), VaultError> {
+    // Only the commits of such a former room show whether the members have gone there.
+    let is_set_aside = successors::is_set_aside(db, room).await?;
     sql::query(
-        "INSERT INTO healing (room, lost, due) SELECT room, ?2, ?3 FROM rooms WHERE room = ?1 AND state = 'active' AND current IS NULL
+        "INSERT INTO healing (room, lost, due) SELECT room, ?2, ?3 FROM rooms WHERE room = ?1 AND state = 'active' AND (current IS NULL OR ?4)
          ON CONFLICT (room) DO UPDATE SET lost = excluded.lost, due = excluded.due WHERE excluded.lost > lost",
     )
     .bind(room.as_bytes().as_slice())
     .bind(lost)
     .bind(int(due.0))
+    .bind(is_set_aside)
     .execute(db)
     .await?;
     Ok(())

@@ -38,6 +38,9 @@ pub(crate) struct Succession {
     /// Whether the user has gone back to the previous room.
     #[serde(default)]
     pub(crate) abandoned: bool,
+    /// Whether its founder has turned out to be an outsider. It is not the current room then, but its successors can be.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub(crate) is_set_aside: bool,
     /// Rooms between `previous` and this one that the device has missed, newest first. Only the founder says so.
     #[serde(default)]
     pub(crate) skipped: Vec<RoomId>,
@@ -243,10 +246,31 @@ pub(crate) async fn link(db: &mut SqliteConnection) -> Result<(), VaultError> {
     sql::query("UPDATE rooms SET awaited = NULL WHERE current IS NOT NULL AND awaited IS NOT NULL")
         .execute(&mut *db)
         .await?;
-    sql::query("DELETE FROM healing WHERE room IN (SELECT room FROM rooms WHERE current IS NOT NULL)")
-        .execute(db)
-        .await?;
+    let healing = sql::query("SELECT room FROM healing JOIN rooms USING (room) WHERE current IS NOT NULL");
+    for row in healing.fetch_all(&mut *db).await? {
+        let room = id(&row, "room", RoomId::from_slice)?;
+        if !is_set_aside(db, &room).await? {
+            sql::query("DELETE FROM healing WHERE room = ?")
+                .bind(room.as_bytes().as_slice())
+                .execute(&mut *db)
+                .await?;
+        }
+    }
     Ok(())
+}
+
+pub(crate) async fn is_set_aside(db: &mut SqliteConnection, room: &RoomId) -> Result<bool, VaultError> {
+    Ok(find(db, room).await?.is_some_and(|succession| succession.is_set_aside))
+}
+
+/// Returns the room that would be the current one if `current` were set aside.
+pub(crate) async fn runner_up(db: &mut SqliteConnection, current: &RoomId) -> Result<RoomId, VaultError> {
+    let mut all = BTreeMap::new();
+    for (room, mut succession) in records::beginning_with(&mut *db, PREFIX).await?.iter().filter_map(read) {
+        succession.is_set_aside |= room == *current || !is_here(db, &room).await?;
+        all.insert(room, succession);
+    }
+    Ok(first_room(&all, *current).map_or(*current, |first| current_room(&all, first)))
 }
 
 async fn is_here(db: &mut SqliteConnection, room: &RoomId) -> Result<bool, VaultError> {
@@ -286,9 +310,9 @@ fn chat_room(all: &BTreeMap<RoomId, Succession>, first: RoomId) -> RoomId {
 /// Returns the current room of a group. Of two successors of a room, that of the higher rank wins, and then the lower id.
 fn current_room(all: &BTreeMap<RoomId, Succession>, first: RoomId) -> RoomId {
     let ways = all
-        .keys()
-        .filter(|room| first_room(all, **room) == Some(first))
-        .filter_map(|room| Some((way_to(all, *room)?, *room)));
+        .iter()
+        .filter(|(room, next)| !next.is_set_aside && first_room(all, **room) == Some(first))
+        .filter_map(|(room, _)| Some((way_to(all, *room)?, *room)));
     ways.max().map_or(first, |(_, room)| room)
 }
 
@@ -343,6 +367,7 @@ mod tests {
                     founder,
                     role,
                     abandoned: false,
+                    is_set_aside: false,
                     skipped: Vec::new(),
                     based_on: None,
                     is_acting: false,
@@ -392,6 +417,15 @@ mod tests {
         assert_eq!(both(&[3, 8, 0], &[2, 1, 0]), (true, false));
         assert_eq!(both(&[3, 0], &[0]), (true, false));
         assert_eq!(both(&[2, 0], &[1, 9]), (false, false));
+    }
+
+    #[test]
+    fn a_room_that_is_set_aside_counts_only_for_its_successors() {
+        for (links, current) in [(&[(0, 2)][..], 0), (&[(0, 2), (0, 1)], 1), (&[(0, 2), (0, 1), (2, 3)], 3)] {
+            let mut all = tree(links);
+            all.get_mut(&room(2)).unwrap().is_set_aside = true;
+            assert_eq!(current_room(&all, room(0)), room(current));
+        }
     }
 
     #[test]

@@ -1,0 +1,157 @@
+//! Decides whether a removal card counts, and closes the group if it does (spec/moving.md, "Removal cards").
+
+use posthouse_crypto::verify;
+use posthouse_spec::card::{Card, Removal};
+use posthouse_spec::room::Role;
+use posthouse_spec::{AccountId, Millis, PublicKey, Signed};
+
+use super::left_behind::{entered_leaves, is_alone, own_successor, rests_on_invitation, tell_stranded};
+use super::rules;
+use crate::error::ClientError;
+use crate::model::room::RoomEvent;
+use crate::model::room_summary::RoomState;
+use crate::rooms::client_tx::ClientTx;
+use crate::rooms::{closed, devices, moved_accounts, owners, returns, room_events, team_rule};
+use crate::vault::messages::order::EventTime;
+use crate::vault::people::wanted_chains;
+use crate::vault::rooms::room::RoomRow;
+use crate::vault::rooms::{admissions, memberships, removal_cards, room, successors};
+
+/// Processes a card. If its device is unknown, the card waits for the sender's chain: nobody announces devices in a former room.
+pub(crate) async fn take_card(
+    tx: &mut ClientTx<'_>,
+    signed: &Signed<Removal>,
+    received: Millis,
+) -> Result<(), ClientError> {
+    let Some((room, Removal { sender, device, .. })) = check_card(tx, signed, received).await? else {
+        return Ok(());
+    };
+    if devices::is_active(tx, &sender, &device).await? {
+        return obey_card(tx, room, signed, received).await;
+    }
+    let db = tx.vault.db()?;
+    if let Some(home) = team_rule::homes(db, &room).await?.get(&sender) {
+        removal_cards::put_unverified(db, &sender, signed, received).await?;
+        wanted_chains::want(db, &sender, home).await?;
+        tx.work = true;
+    }
+    Ok(())
+}
+
+/// Processes the cards that have waited for the chain of their sender.
+pub(crate) async fn take_waiting_cards(tx: &mut ClientTx<'_>, sender: &AccountId) -> Result<(), ClientError> {
+    for (signed, received) in removal_cards::take_unverified(tx.vault.db()?, sender).await? {
+        if let Some((room, removal)) = check_card(tx, &signed, received).await?
+            && devices::is_active(tx, sender, &removal.device).await?
+        {
+            obey_card(tx, room, &signed, received).await?;
+        }
+    }
+    Ok(())
+}
+
+/// Returns a card and its room if the card counts, provided that its device is the sender's.
+async fn check_card(
+    tx: &mut ClientTx<'_>,
+    signed: &Signed<Removal>,
+    received: Millis,
+) -> Result<Option<(RoomRow, Removal)>, ClientError> {
+    let Ok(removal @ Removal { room, account, time, sender, device }) = signed.peek() else {
+        return Ok(None);
+    };
+    let (db, own) = (tx.vault.db()?, tx.owner.account.id());
+    let is_open = |room: &RoomRow| room.is_group() && !room.is_over();
+    if sender != own
+        && verify(signed, &PublicKey::from(device)).is_ok()
+        && let Some(room) = room::by_id(db, &room).await?.filter(is_open)
+        && memberships::belongs(db, &room, &sender).await?
+        && last_admission(tx, &room, &sender).await? <= time.min(received)
+        && (account == own && is_believed(tx, &room, &sender).await?
+            || account == sender && rests_on_invitation(tx, &room, &sender).await?)
+    {
+        return Ok(Some((room, removal)));
+    }
+    Ok(None)
+}
+
+/// Returns the time of the admission that a card must be later than. The founder of a successor may have missed the removal, so
+/// their invitation counts against another member's card only once an admin has followed.
+async fn last_admission(
+    tx: &mut ClientTx<'_>,
+    room: &RoomRow,
+    sender: &AccountId,
+) -> Result<Millis, ClientError> {
+    let (own, db) = (tx.owner.account.id(), tx.vault.db()?);
+    let context = owners::decided_context(db, &room.current).await?;
+    if let Some(context) = context.filter(|_| room.is_current())
+        && successors::has_moved(db, &room.room).await?
+    {
+        let mut entered = entered_leaves(tx, room, &context);
+        entered.retain(|(_, account, _)| *account != own);
+        if let Some((_, founder, _)) = entered.first()
+            && founder != sender
+            && rules::is_founder_without_admins(&entered, founder)
+        {
+            return Ok(admissions::last_former(tx.vault.db()?, room).await?);
+        }
+    }
+    Ok(admissions::last(tx.vault.db()?, room).await?)
+}
+
+/// Closes the group, and passes the card on, because its sender may not know this account's newest devices.
+async fn obey_card(
+    tx: &mut ClientTx<'_>,
+    room: RoomRow,
+    signed: &Signed<Removal>,
+    received: Millis,
+) -> Result<(), ClientError> {
+    let current = if room.is_current() {
+        Some(room)
+    } else if let Some(current) = own_successor(tx, &room).await? {
+        is_alone(tx, &current).await?.then_some(current)
+    } else {
+        None
+    };
+    let (Some(mut current), Ok(removal)) = (current, signed.peek()) else { return Ok(()) };
+    if returns::fall_back(tx, &current).await? {
+        return Ok(());
+    }
+    close_on_word_of(tx, &mut current, &removal).await?;
+    tell_stranded(tx, &current, received).await?;
+    let own = tx.owner.account.now();
+    // The copy is received later, so a date in the future would outweigh an addition in between.
+    if own.devices().len() > 1 && removal.time <= received {
+        moved_accounts::queue_card(tx.vault.db()?, &own, own.home(), &Card::Removal(signed.clone())).await?;
+        tx.work = true;
+    }
+    Ok(())
+}
+
+/// Checks whether a member's word for this account's removal counts. In a successor that no admin has entered, only the founder can tell.
+async fn is_believed(tx: &mut ClientTx<'_>, room: &RoomRow, sender: &AccountId) -> Result<bool, ClientError> {
+    let (db, own) = (tx.vault.db()?, tx.owner.account.id());
+    let Some(context) = owners::decided_context(db, &room.current).await? else { return Ok(false) };
+    let is_successor = room.is_current() && successors::has_moved(db, &room.room).await?;
+    Ok(rules::may_remove(&context, sender, &own)
+        || is_successor
+            && context.role(&own) == Role::Member
+            && rules::is_founder_without_admins(&entered_leaves(tx, room, &context), sender))
+}
+
+async fn close_on_word_of(
+    tx: &mut ClientTx<'_>,
+    room: &mut RoomRow,
+    card: &Removal,
+) -> Result<(), ClientError> {
+    let (own, sender) = (tx.owner.account.id(), room_events::name(tx, &card.sender).await?);
+    let reason = if card.account == own {
+        format!("{sender} says that you were removed from the room")
+    } else {
+        format!("{sender} was removed from the group, so their invitation does not count")
+    };
+    closed::close(tx, room, RoomState::Removed, &reason).await?;
+    let mut accounts = vec![card.account, own];
+    accounts.dedup();
+    let removed = RoomEvent::Removed { by: None, accounts };
+    room_events::put(tx, &room.room, None, &removed, EventTime::Decided(None)).await
+}

@@ -1,0 +1,263 @@
+//! People who are added to a group after they have entered the successor of a removed founder.
+
+use posthouse_client::{Conversation, OldDevices, RoomState};
+use posthouse_spec::RoomId;
+
+use crate::bed::{World, story};
+
+/// Dave has missed two removals, and invites Cara to his successor. She has renewed her leaf there before Olga is invited.
+async fn strand_cara(world: &mut World) -> RoomId {
+    strand_with(world, false).await
+}
+
+async fn strand_with(world: &mut World, is_dave_admin: bool) -> RoomId {
+    world.add_people("olga@a cara@b dave@c").await;
+    let group = world.group("olga", "cara dave").await;
+    if is_dave_admin {
+        world.change("olga", &group, "admin", "dave").await;
+    }
+    world.cut("a", "c");
+    for name in ["cara", "dave"] {
+        world.change("olga", &group, "remove", name).await;
+    }
+    world.move_group("dave", &group).await;
+    world.joins("cara", &group).await;
+    world.wait(60).await;
+    group
+}
+
+async fn is_back_without_dave(world: &World, group: RoomId, name: &str) {
+    world.wait(600).await;
+    for text in world.all_hear_each_other(&format!("olga {name}"), &group).await {
+        world.never_gets("dave", &text).await;
+    }
+}
+
+async fn has_not_moved(world: &World, group: RoomId) {
+    for text in ["wants to continue", "moved this group"] {
+        assert_eq!(world["olga"].count_lines(&Conversation::Room(group), text).await, 0, "{text}");
+    }
+}
+
+#[test]
+fn the_founders_card_does_not_undo_an_addition_that_was_accepted_before_it() {
+    story(async |world| {
+        let group = strand_cara(world).await;
+        add_cara(world, group, "olga").await;
+        world.restore_links();
+        is_back_without_dave(world, group, "cara").await;
+    });
+}
+
+#[test]
+fn a_former_member_whom_a_card_has_told_can_be_added_again() {
+    story(async |world| {
+        let group = strand_cara(world).await;
+        world.restore_links();
+        world
+            .until("cara is told", async || world["cara"].state(&group).await == Some(RoomState::Removed))
+            .await;
+        world.wait(60).await;
+        world.change("olga", &group, "add", "cara").await;
+        world.joins("cara", &group).await;
+        is_back_without_dave(world, group, "cara").await;
+        has_not_moved(world, group).await;
+    });
+}
+
+#[test]
+fn a_former_member_returns_although_no_member_was_invited_to_the_successor() {
+    story(async |world| {
+        let group = strand_cara(world).await;
+        world.relay("c").kill().await;
+        add_cara(world, group, "olga").await;
+        is_back_without_dave(world, group, "cara").await;
+    });
+}
+
+#[test]
+fn the_addition_of_a_newcomer_does_not_revive_the_offer() {
+    story(async |world| {
+        world.add_people("olga@a finn@b dave@c").await;
+        let group = world.group("olga", "dave").await;
+        world.cut("a", "c");
+        world.change("olga", &group, "remove", "dave").await;
+        world.move_group("dave", &group).await;
+        world.change("dave", &group, "add", "finn").await;
+        world.joins("finn", &group).await;
+        world.wait(60).await;
+        world.restore_links();
+        world
+            .until("finn is told", async || world["finn"].state(&group).await == Some(RoomState::Removed))
+            .await;
+        world.change("olga", &group, "add", "finn").await;
+        world.joins("finn", &group).await;
+        is_back_without_dave(world, group, "finn").await;
+        has_not_moved(world, group).await;
+    });
+}
+
+/// Olga adds both again, and follows Dave's move. Cara has accepted before that, or accepts afterwards.
+async fn follow_after_all(world: &mut World, accepts_late: bool) {
+    let group = strand_cara(world).await;
+    world.restore_links();
+    world.until("cara is told", async || world["cara"].state(&group).await == Some(RoomState::Removed)).await;
+    world.change("olga", &group, "add", "cara").await;
+    if !accepts_late {
+        world.joins("cara", &group).await;
+    }
+    world.change("olga", &group, "add", "dave").await;
+    world.joins("dave", &group).await;
+    world.wait(60).await;
+    world["olga"].client.follow_room(&group, None).await.expect("she is asked, or has followed");
+    world.wait(60).await;
+    world.joins("cara", &group).await;
+    world.wait(60).await;
+    world.all_hear_each_other("olga cara dave", &group).await;
+    world.all_see("olga cara dave", &group, "olga:owner cara:member dave:member").await;
+}
+
+#[test]
+fn a_former_member_goes_back_to_the_successor_if_the_members_follow_it_after_all() {
+    story(async |world| follow_after_all(world, false).await);
+}
+
+#[test]
+fn a_former_member_finds_the_members_in_the_successor_that_a_card_had_closed() {
+    story(async |world| follow_after_all(world, true).await);
+}
+
+#[test]
+fn a_second_device_that_was_offline_returns_too() {
+    story(async |world| {
+        let group = strand_cara(world).await;
+        world.recover("laptop", "cara", OldDevices::Keep).await;
+        world.wait(60).await;
+        world.offline("laptop").await;
+        world.relay("c").kill().await;
+        add_cara(world, group, "olga").await;
+        world.online("laptop").await;
+        world.wait(30).await;
+        world.joins("laptop", &group).await;
+        is_back_without_dave(world, group, "cara laptop").await;
+        world.all_see("cara laptop", &group, "olga:owner cara:member").await;
+    });
+}
+
+#[test]
+fn an_inviter_whom_the_founder_does_not_know_counts_once_the_card_arrives() {
+    story(async |world| {
+        let group = strand_cara(world).await;
+        world.add_people("finn@a").await;
+        world.change("olga", &group, "add", "finn").await;
+        world.joins("finn", &group).await;
+        world.change("olga", &group, "admin", "finn").await;
+        add_cara(world, group, "finn").await;
+        // Finn could be an outsider in a room that the group has left.
+        assert!(world["cara"].members(&group).await.contains_key(&world["dave"].account));
+        world.restore_links();
+        is_back_without_dave(world, group, "cara finn").await;
+    });
+}
+
+/// The members go on in a successor after a restore, and Dave's successor outranks it.
+async fn outrank_the_members(world: &mut World) -> RoomId {
+    let group = strand_with(world, true).await;
+    world.add_people("finn@a").await;
+    world.relay("a").back_up().await;
+    world.change("olga", &group, "add", "finn").await;
+    world.joins("finn", &group).await;
+    world.change("olga", &group, "admin", "finn").await;
+    world.relay("a").restore().await;
+    world.wait(120).await;
+    group
+}
+
+async fn add_cara(world: &World, group: RoomId, by: &str) {
+    world.change(by, &group, "add", "cara").await;
+    world.wait(30).await;
+    world.accept_all("cara").await;
+    world.wait(60).await;
+}
+
+#[test]
+fn a_former_member_returns_to_a_successor_of_a_lower_rank_and_the_founder_is_told() {
+    story(async |world| {
+        let group = outrank_the_members(world).await;
+        add_cara(world, group, "finn").await;
+        world.restore_links();
+        is_back_without_dave(world, group, "cara finn").await;
+        assert_eq!(world["dave"].state(&group).await, Some(RoomState::Removed));
+    });
+}
+
+#[test]
+fn the_founder_cannot_remove_somebody_who_has_returned() {
+    story(async |world| {
+        let group = outrank_the_members(world).await;
+        add_cara(world, group, "finn").await;
+        world.change("dave", &group, "remove", "cara").await;
+        is_back_without_dave(world, group, "cara finn").await;
+    });
+}
+
+#[test]
+fn somebody_whom_the_founder_has_removed_can_return() {
+    story(async |world| {
+        let group = strand_with(world, true).await;
+        world.change("dave", &group, "remove", "cara").await;
+        world.wait(60).await;
+        add_cara(world, group, "olga").await;
+        is_back_without_dave(world, group, "cara").await;
+    });
+}
+
+#[test]
+fn two_former_members_do_not_draw_each_other_back_into_the_successor() {
+    story(async |world| {
+        world.add_people("olga@a cara@b eve@b dave@c").await;
+        let group = world.group("olga", "cara eve dave").await;
+        world.cut("a", "c");
+        for name in ["cara", "eve", "dave"] {
+            world.change("olga", &group, "remove", name).await;
+        }
+        world.move_group("dave", &group).await;
+        world.joins("cara", &group).await;
+        world.wait(60).await;
+        world.restore_links();
+        world.wait(120).await;
+        // Eve's commit reaches Cara in a closed room.
+        world.offline("dave").await;
+        world.joins("eve", &group).await;
+        world.wait(60).await;
+        for name in ["eve", "cara"] {
+            world.change("olga", &group, "add", name).await;
+            world.wait(5).await;
+            world.accept_all(name).await;
+        }
+        is_back_without_dave(world, group, "cara eve").await;
+        has_not_moved(world, group).await;
+    });
+}
+
+#[test]
+fn somebody_who_has_returned_to_an_owners_successor_stays_out_after_the_next_removal() {
+    story(async |world| {
+        world.add_people("olga@a cara@b dave@c").await;
+        let group = world.group("olga", "cara dave").await;
+        world.cut("a", "c");
+        for name in ["cara", "dave"] {
+            world.change("olga", &group, "remove", name).await;
+        }
+        // The owner no longer states a removal that is this old.
+        world.pass_days(100).await;
+        world.move_group("olga", &group).await;
+        add_cara(world, group, "olga").await;
+        world.move_group("dave", &group).await;
+        world.wait(60).await;
+        assert!(world["cara"].client.requests().await.expect("the requests").is_empty());
+        world.change("olga", &group, "remove", "cara").await;
+        world.wait(60).await;
+        assert_eq!(world["cara"].state(&group).await, Some(RoomState::Removed));
+    });
+}
