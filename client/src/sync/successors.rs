@@ -54,8 +54,7 @@ pub(super) async fn admit(
     let mut admission = Admission::Wait(None);
     match &verdict {
         Verdict::Ask(..)
-            if (tx.now..tx.now.after(2 * STEP_DOWN_MS)).contains(&asks_at)
-                && offers::has_other_owner(&mut tx, request).await? =>
+            if is_too_early(tx.now, asks_at) && offers::has_other_owner(&mut tx, request).await? =>
         {
             admission = Admission::Wait(Some(asks_at));
         }
@@ -117,6 +116,11 @@ pub(super) async fn admit(
     Ok(admission)
 }
 
+/// Checks whether the question to the user still waits. A time far ahead was set by a wrong clock.
+fn is_too_early(now: Millis, asks_at: Millis) -> bool {
+    now < asks_at && asks_at < now.after(2 * STEP_DOWN_MS)
+}
+
 /// Returns the members whose relay does not answer.
 async fn absent(context: &Context, members: &BTreeMap<AccountId, Domain>) -> BTreeSet<AccountId> {
     let one_of_each: BTreeMap<&Domain, &AccountId> =
@@ -136,4 +140,15 @@ async fn absent(context: &Context, members: &BTreeMap<AccountId, Domain>) -> BTr
     }
     let silent: BTreeSet<Domain> = join_all(asked).await.into_iter().flatten().collect();
     members.iter().filter(|(_, home)| silent.contains(home)).map(|(account, _)| *account).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_user_is_asked_in_the_millisecond_in_which_the_wait_ends() {
+        let waits = [0, 59_999, 60_000].map(|now| is_too_early(Millis(now), Millis(60_000)));
+        assert_eq!(waits, [false, true, false]);
+    }
 }

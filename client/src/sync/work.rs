@@ -227,7 +227,8 @@ impl Worker<'_> {
         }
         room_changes::step_down(context).await?;
         let gaps = self.repair().await?;
-        self.dues.retain(|_, due| *due > began);
+        // A job of this pass may have named the very millisecond in which the pass began.
+        self.dues.retain(|_, due| *due >= began);
         let mut reader = context.vault.read().await?;
         let mut times = vec![roster_checks::due(reader.db()?).await?];
         times.extend(roster_checks::suspects(reader.db()?).await?.iter().map(|suspect| suspect.due));
