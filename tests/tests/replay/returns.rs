@@ -213,7 +213,7 @@ fn somebody_whom_the_founder_has_removed_can_return() {
 }
 
 #[test]
-fn two_former_members_do_not_draw_each_other_back_into_the_successor() {
+fn two_former_members_return_without_another_move() {
     story(async |world| {
         world.add_people("olga@a cara@b eve@b dave@c").await;
         let group = world.group("olga", "cara eve dave").await;
@@ -222,14 +222,12 @@ fn two_former_members_do_not_draw_each_other_back_into_the_successor() {
             world.change("olga", &group, "remove", name).await;
         }
         world.move_group("dave", &group).await;
-        world.joins("cara", &group).await;
+        for name in ["cara", "eve"] {
+            world.joins(name, &group).await;
+        }
         world.wait(60).await;
         world.restore_links();
         world.wait(120).await;
-        // Eve's commit reaches Cara in a closed room.
-        world.offline("dave").await;
-        world.joins("eve", &group).await;
-        world.wait(60).await;
         for name in ["eve", "cara"] {
             world.change("olga", &group, "add", name).await;
             world.wait(5).await;

@@ -348,3 +348,30 @@ fn a_founder_who_is_removed_from_the_winner_tells_a_removed_person_who_enters_th
         world.until("bob is told", is_told).await;
     });
 }
+
+#[test]
+fn a_founders_card_that_arrives_before_the_invitation_is_accepted_still_counts() {
+    story(async |world| {
+        world.add_people("olga@a finn@b gus@b dave@c").await;
+        let group = world.group("olga", "dave").await;
+        world.cut("a", "c");
+        world.change("olga", &group, "remove", "dave").await;
+        world.move_group("dave", &group).await;
+        for name in ["finn", "gus"] {
+            world.change("dave", &group, "add", name).await;
+        }
+        world.restore_links();
+        let is_told = async |name| world[name].state(&group).await == Some(RoomState::Removed);
+        world.until("dave is told", async || is_told("dave").await).await;
+        world.accept_all("finn").await;
+        world.wait(30).await;
+        if !is_told("finn").await {
+            world.say("finn", &Conversation::Room(world["finn"].id_of(&group).await), "hello").await;
+        }
+        world.until("finn is told", async || is_told("finn").await).await;
+        world.offline("dave").await;
+        world.accept_all("gus").await;
+        world.wait(10).await;
+        assert_eq!(world["gus"].state(&group).await, Some(RoomState::Removed));
+    });
+}

@@ -13,6 +13,7 @@ use crate::model::room_summary::RoomState;
 use crate::rooms::client_tx::ClientTx;
 use crate::rooms::{closed, devices, moved_accounts, owners, returns, room_events, team_rule};
 use crate::vault::messages::order::EventTime;
+use crate::vault::people::requests::{self, Answer};
 use crate::vault::people::wanted_chains;
 use crate::vault::rooms::room::RoomRow;
 use crate::vault::rooms::{admissions, memberships, removal_cards, room, successors};
@@ -24,7 +25,7 @@ pub(crate) async fn take_card(
     received: Millis,
 ) -> Result<(), ClientError> {
     let Some((room, Removal { sender, device, .. })) = check_card(tx, signed, received).await? else {
-        return Ok(());
+        return keep_with_invitation(tx, signed, received).await;
     };
     if devices::is_active(tx, &sender, &device).await? {
         return obey_card(tx, room, signed, received).await;
@@ -38,13 +39,32 @@ pub(crate) async fn take_card(
     Ok(())
 }
 
-/// Processes the cards that have waited for the chain of their sender.
+/// Keeps an inviter's card while their invitation is open, because they send no other card for ten minutes.
+async fn keep_with_invitation(
+    tx: &mut ClientTx<'_>,
+    signed: &Signed<Removal>,
+    received: Millis,
+) -> Result<(), ClientError> {
+    let db = tx.vault.db()?;
+    if let Ok(Removal { room, sender, .. }) = signed.peek()
+        && requests::by_room(db, &room)
+            .await?
+            .is_some_and(|open| open.account == sender && open.answer != Answer::Blocked)
+    {
+        removal_cards::put_unverified(db, &sender, signed, received).await?;
+    }
+    Ok(())
+}
+
+/// Processes the cards that have waited for the chain of their sender, or for the answer to the sender's invitation.
 pub(crate) async fn take_waiting_cards(tx: &mut ClientTx<'_>, sender: &AccountId) -> Result<(), ClientError> {
     for (signed, received) in removal_cards::take_unverified(tx.vault.db()?, sender).await? {
         if let Some((room, removal)) = check_card(tx, &signed, received).await?
             && devices::is_active(tx, sender, &removal.device).await?
         {
             obey_card(tx, room, &signed, received).await?;
+        } else {
+            keep_with_invitation(tx, &signed, received).await?;
         }
     }
     Ok(())

@@ -1,4 +1,4 @@
-//! Tables of removal cards: the people to whom this device sends them, and received cards whose device is not known yet.
+//! Tables of removal cards: the people to whom this device sends them, and received cards that cannot be checked yet.
 
 use posthouse_spec::card::Removal;
 use posthouse_spec::cbor::Cbor as _;
