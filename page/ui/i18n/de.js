@@ -670,7 +670,8 @@ export default {
   'notice.readmit.anyone': '{who} hat festgelegt: Wer umzieht, bleibt in der Gruppe',
   'notice.readmit.anyone.you': 'Sie haben festgelegt: Wer umzieht, bleibt in der Gruppe',
   'notice.left-out': '{who} hat erst später von Ihrem Beitritt erfahren. Die Nachrichten bis dahin fehlen Ihnen.',
-  'notice.written-without': 'Ihre früheren Nachrichten gingen nicht an {who}, weil dieses Gerät noch nichts vom Beitritt wusste.',
+  'notice.written-without':
+    'Ihre früheren Nachrichten gingen nicht an {who}, weil dieses Gerät noch nichts vom Beitritt wusste.',
   'notice.not-arrived': 'Seit dem Umzug nicht gesehen: {who}. Neue Nachrichten bekommt nur, wer mit umzieht.',
   'notice.not-followed': '{who} ist nicht mit der Gruppe umgezogen und bekommt keine neuen Nachrichten',
   'notice.removed-is-back': '{who} wurde entfernt, kann aber wegen eines Umzugs der Gruppe noch mitlesen',

@@ -643,7 +643,8 @@ export default {
   'notice.readmit.anyone': '{who} decided that members who move stay in the group',
   'notice.readmit.anyone.you': 'You decided that members who move stay in the group',
   'notice.left-out': '{who} learned late that you had joined, so you did not get their earlier messages',
-  'notice.written-without': '{who} did not get your earlier messages, because this device did not know of their addition yet',
+  'notice.written-without':
+    '{who} did not get your earlier messages, because this device did not know of their addition yet',
   'notice.not-arrived': 'No sign of {who} since this group moved. They get new messages once they have followed.',
   'notice.not-followed': '{who} has not followed the move of this group, and does not get its new messages',
   'notice.removed-is-back': '{who} was removed, but can still read this group because of a move',
