@@ -340,8 +340,7 @@ async fn close_removed(
     if left {
         return closed::close(tx, room, RoomState::Left, leaving::LEFT).await;
     }
-    closed::close_removed(tx, room, by, time).await?;
-    membership::left_behind::close_unfollowed(tx, room, by).await
+    membership::left_behind::take_own_removal(tx, room, by, time).await
 }
 
 /// Marks the changes of a decided own commit as done.

@@ -149,7 +149,7 @@ pub(crate) async fn join(
     tx.joining = Some(room.room);
     drain(tx, &mut room).await?;
     drain_with(tx, &peer.unwrap_or(request.account)).await?;
-    membership::received_cards::take_waiting_cards(tx, &request.account).await?;
+    membership::received_cards::after_joining(tx, &request.account).await?;
     let room = room::by_id(tx.vault.db()?, &room.room).await?.unwrap_or(room);
     if room.is_over() {
         // The removal has waited with the invitation.

@@ -1,7 +1,8 @@
 //! Members and removed people who stay in a room that the group has left.
 
-use posthouse_client::{Conversation, MessageState, RoomState};
+use posthouse_client::{Conversation, MessageState, RoomChange, RoomState};
 use posthouse_spec::RoomId;
+use posthouse_spec::room::Role;
 
 use crate::bed::{World, story};
 use crate::missed_changes::{group, split};
@@ -323,33 +324,6 @@ fn a_newcomer_who_has_joined_a_removed_founder_is_told_at_once_and_can_join_the_
 }
 
 #[test]
-fn a_founder_who_is_removed_from_the_winner_tells_a_removed_person_who_enters_the_loser() {
-    story(async |world| {
-        world.add_people("olga@a bob@b dave@c").await;
-        let group = world.group("olga", "bob dave").await;
-        world.cut("a", "c");
-        world.move_group("dave", &group).await;
-        world.wait(30).await;
-        world.offline("dave").await;
-        world.restore_links();
-        world.change("olga", &group, "remove", "bob").await;
-        world.wait(120).await;
-        world.move_group("olga", &group).await;
-        world.wait(30).await;
-        world.online("dave").await;
-        world.wait(30).await;
-        world.change("olga", &group, "remove", "dave").await;
-        world.wait(700).await;
-        world.accept_all("bob").await;
-        let is_told = async || {
-            world["bob"].count_lines(&Conversation::Room(group), "dave@c.localhost added you").await == 1
-                && world["bob"].state(&group).await == Some(RoomState::Removed)
-        };
-        world.until("bob is told", is_told).await;
-    });
-}
-
-#[test]
 fn a_founders_card_that_arrives_before_the_invitation_is_accepted_still_counts() {
     story(async |world| {
         world.add_people("olga@a finn@b gus@b dave@c").await;
@@ -373,5 +347,144 @@ fn a_founders_card_that_arrives_before_the_invitation_is_accepted_still_counts()
         world.accept_all("gus").await;
         world.wait(10).await;
         assert_eq!(world["gus"].state(&group).await, Some(RoomState::Removed));
+    });
+}
+
+#[test]
+fn a_removed_founder_withdraws_an_invitation_that_a_restore_has_lost() {
+    story(async |world| {
+        world.add_people("olga@a finn@b dave@c").await;
+        let group = world.group("olga", "dave").await;
+        world.cut("a", "c");
+        world.change("olga", &group, "remove", "dave").await;
+        world.move_group("dave", &group).await;
+        world.wait(30).await;
+        world.relay("c").back_up().await;
+        world.change("dave", &group, "add", "finn").await;
+        world.restore_links();
+        let is_told = async |name| world[name].state(&group).await == Some(RoomState::Removed);
+        world.until("dave is told", async || is_told("dave").await).await;
+        world.wait(30).await;
+        world.relay("c").restore().await;
+        world.accept_all("finn").await;
+        let is_told = async || world["finn"].state(&group).await == Some(RoomState::Removed);
+        world.until("finn is told", is_told).await;
+    });
+}
+
+#[test]
+fn a_founders_card_counts_for_an_invitation_that_was_declined_at_first() {
+    story(async |world| {
+        world.add_people("olga@a finn@b dave@c").await;
+        let group = world.group("olga", "dave").await;
+        world.cut("a", "c");
+        world.change("olga", &group, "remove", "dave").await;
+        world.move_group("dave", &group).await;
+        world.change("dave", &group, "add", "finn").await;
+        world.wait(30).await;
+        let dave = world["dave"].alias().await;
+        world["finn"].client.reject(Some(&dave)).await.expect("declined");
+        world.restore_links();
+        let is_told = async |name| world[name].state(&group).await == Some(RoomState::Removed);
+        world.until("dave is told", async || is_told("dave").await).await;
+        world.wait(30).await;
+        world.offline("dave").await;
+        world["finn"].client.accept(&dave).await.expect("accepted");
+        let is_told = async || world["finn"].state(&group).await == Some(RoomState::Removed);
+        world.until("finn is told", is_told).await;
+    });
+}
+
+/// Bob still has Dave's offer when he is removed. Dave's successor then loses, and Dave is removed from the winner.
+async fn accept_the_offer_of_a_loser(world: &mut World, is_bob_admin: bool) {
+    world.add_people("olga@a bob@b dave@c").await;
+    let group = world.group("olga", "bob dave").await;
+    if is_bob_admin {
+        world.change("olga", &group, "admin", "bob").await;
+        world.wait(5).await;
+    }
+    world.cut("a", "c");
+    world.move_group("dave", &group).await;
+    world.wait(30).await;
+    world.offline("dave").await;
+    world.restore_links();
+    world.change("olga", &group, "remove", "bob").await;
+    world.wait(120).await;
+    world.move_group("olga", &group).await;
+    world.wait(30).await;
+    world.online("dave").await;
+    world.wait(30).await;
+    world.change("olga", &group, "remove", "dave").await;
+    world.wait(30).await;
+    world.offline("dave").await;
+    world.accept_all("bob").await;
+    let is_told = async || {
+        world["bob"].count_lines(&Conversation::Room(group), "dave@c.localhost added you").await == 1
+            && world["bob"].state(&group).await == Some(RoomState::Removed)
+    };
+    world.until("bob is told", is_told).await;
+}
+
+#[test]
+fn a_founder_who_is_removed_from_the_winner_withdraws_the_invitations_to_the_loser() {
+    story(async |world| accept_the_offer_of_a_loser(world, false).await);
+}
+
+#[test]
+fn a_removed_admin_who_enters_the_loser_believes_its_founder() {
+    story(async |world| accept_the_offer_of_a_loser(world, true).await);
+}
+
+#[test]
+fn a_newcomer_who_is_invited_to_the_winner_is_not_told_that_they_are_out() {
+    story(async |world| {
+        world.add_people("olga@a finn@b dave@c").await;
+        let group = world.group("olga", "dave").await;
+        world.change("olga", &group, "admin", "dave").await;
+        world.wait(5).await;
+        world.cut("a", "c");
+        for name in ["olga", "dave"] {
+            world.move_group(name, &group).await;
+        }
+        world.change("dave", &group, "add", "finn").await;
+        world.wait(30).await;
+        world.accept_all("finn").await;
+        world.wait(30).await;
+        world.offline("finn").await;
+        world.restore_links();
+        world.all_see("olga", &group, "olga:owner dave:admin finn:member").await;
+        world.wait(60).await;
+        world.change("olga", &group, "remove", "dave").await;
+        world.wait(30).await;
+        world.offline("dave").await;
+        world.online("finn").await;
+        world.wait(30).await;
+        assert_eq!(world["finn"].state(&group).await, Some(RoomState::Active));
+    });
+}
+
+#[test]
+fn a_founder_also_tells_somebody_whom_a_newcomer_has_invited() {
+    story(async |world| {
+        world.add_people("olga@a finn@b gus@b dave@c").await;
+        let group = world.group("olga", "dave").await;
+        let anybody_adds = RoomChange::Policy { write: None, add: Some(Role::Member), change: None };
+        world["olga"].client.change_room(&group, &anybody_adds).await.expect("she owns it");
+        world.wait(5).await;
+        world.cut("a", "c");
+        world.change("olga", &group, "remove", "dave").await;
+        world.move_group("dave", &group).await;
+        world.change("dave", &group, "add", "finn").await;
+        world.joins("finn", &group).await;
+        world.change("finn", &world["finn"].id_of(&group).await, "add", "gus").await;
+        world.restore_links();
+        world.wait(120).await;
+        world.accept_all("gus").await;
+        world.wait(30).await;
+        let is_told = async || world["gus"].state(&group).await == Some(RoomState::Removed);
+        if !is_told().await {
+            world.say("gus", &Conversation::Room(world["gus"].id_of(&group).await), "hello").await;
+        }
+        world.until("gus is told", is_told).await;
     });
 }

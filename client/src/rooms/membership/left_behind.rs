@@ -125,13 +125,13 @@ pub(crate) async fn tell_outsiders(
     Ok(())
 }
 
-/// Handles a message in a room where people may be [`stranded`]. This device may not be able to read who has written it.
+/// Handles a message in a room that [`is_stranded`]. This device may not be able to read who has written it.
 pub(crate) async fn tell_invited(
     tx: &mut ClientTx<'_>,
     room: &RoomRow,
     received: Millis,
 ) -> Result<(), ClientError> {
-    if stranded(tx, room).await?.is_some() {
+    if is_stranded(tx, room).await? {
         let (own, invited) = (tx.owner.account.id(), members::list(tx.vault.db()?, &room.room).await?);
         for member in invited.iter().filter(|member| member.row.account != own) {
             void_invitation(tx, room, member.row.account, received).await?;
@@ -140,9 +140,9 @@ pub(crate) async fn tell_invited(
     Ok(())
 }
 
-/// Returns who else has entered a successor that this device has founded, if this account is removed, no admin has followed, and no
+/// Checks whether this device has founded a successor, this account is removed, no admin has followed, and no
 /// later room continues it. Only this device can tell the people whom it has invited there.
-async fn stranded(tx: &mut ClientTx<'_>, room: &RoomRow) -> Result<Option<BTreeSet<AccountId>>, ClientError> {
+async fn is_stranded(tx: &mut ClientTx<'_>, room: &RoomRow) -> Result<bool, ClientError> {
     let (db, own) = (tx.vault.db()?, tx.owner.account.id());
     if room.first_epoch.0 == 0
         && (room.state == RoomState::Removed || !room.is_current())
@@ -151,20 +151,38 @@ async fn stranded(tx: &mut ClientTx<'_>, room: &RoomRow) -> Result<Option<BTreeS
         && successors::has_moved(db, &room.room).await?
         && let Some(context) = owners::decided_context(db, &room.room).await?
     {
-        let entered = entered_leaves(tx, room, &context);
-        let others = entered.iter().map(|(_, account, _)| *account).filter(|account| *account != own);
-        return Ok(rules::is_founder_without_admins(&entered, &own).then(|| others.collect()));
+        return Ok(rules::is_founder_without_admins(&entered_leaves(tx, room, &context), &own));
     }
-    Ok(None)
+    Ok(false)
 }
 
+/// Withdraws this device's invitations after the account's removal from the group. Waiting for a message is not enough: if a restore
+/// has lost the invitation's commit, the hub delivers none. `is_followed` means that an admin has acted in the `current` room.
 pub(super) async fn tell_stranded(
     tx: &mut ClientTx<'_>,
-    room: &RoomRow,
+    current: &RoomRow,
+    is_followed: bool,
     time: Millis,
 ) -> Result<(), ClientError> {
-    for invited in stranded(tx, room).await?.unwrap_or_default() {
-        void_invitation(tx, room, invited, time).await?;
+    let goes_on = is_followed || !is_stranded(tx, current).await?;
+    let mut rooms = successors::former_rooms(tx.vault.db()?, &current.chat).await?;
+    rooms.extend((!goes_on).then_some(current.room));
+    for id in rooms {
+        let Some(room) = room::by_id(tx.vault.db()?, &id).await? else { continue };
+        if !is_stranded(tx, &room).await? {
+            continue;
+        }
+        for invited in members::list(tx.vault.db()?, &id).await?.into_iter().map(|member| member.row.account)
+        {
+            let has_come_along = goes_on
+                && members::find(tx.vault.db()?, &current.room, &invited).await?.is_some()
+                && !memberships::is_out(tx.vault.db()?, &current.chat, &invited).await?;
+            if invited != tx.owner.account.id() && !has_come_along {
+                void_invitation(tx, &room, invited, time).await?;
+                // The card is dropped if it comes before the invitation, or if somebody else has sent that. The next one must not wait.
+                removal_cards::add_recipient(tx.vault.db()?, &id, &invited).await?;
+            }
+        }
     }
     Ok(())
 }
@@ -248,21 +266,35 @@ pub(super) fn entered_leaves(
     entered.map(|leaf| (leaf.leaf, leaf.account, context.role(&leaf.account))).collect()
 }
 
-/// Handles this account's removal from a former room. If no other member has entered the current one, none will, so it is closed too.
-pub(crate) async fn close_unfollowed(
+/// Closes a room from which a member has removed this account, and deals with the successors that this device has founded.
+pub(crate) async fn take_own_removal(
     tx: &mut ClientTx<'_>,
-    former: &RoomRow,
+    room: &mut RoomRow,
     by: AccountId,
+    time: EventTime,
 ) -> Result<(), ClientError> {
+    closed::close_removed(tx, room, by, time).await?;
+    if by == tx.owner.account.id() {
+        // Only this device is out.
+        Ok(())
+    } else if room.is_current() {
+        tell_stranded(tx, room, true, tx.time()).await
+    } else {
+        close_unfollowed(tx, room, by).await
+    }
+}
+
+/// Handles this account's removal from a former room. If no other member has entered the current one, none will, so it is closed too.
+async fn close_unfollowed(tx: &mut ClientTx<'_>, former: &RoomRow, by: AccountId) -> Result<(), ClientError> {
     let own = tx.owner.account.id();
-    let Some(mut current) = own_successor(tx, former).await?.filter(|_| by != own) else { return Ok(()) };
+    let Some(mut current) = own_successor(tx, former).await? else { return Ok(()) };
     let context = owners::decided_context(tx.vault.db()?, &current.room).await?;
     if !context.is_some_and(|context| rules::may_remove(&context, &by, &own)) {
         // This device can no longer read what those who stay behind say about the move.
         arrivals::show_unfollowed(tx, &current, by).await?;
     } else if is_alone(tx, &current).await? {
         closed::close_removed(tx, &mut current, by, EventTime::Decided(None)).await?;
-        tell_stranded(tx, &current, tx.time()).await?;
+        tell_stranded(tx, &current, false, tx.time()).await?;
     }
     Ok(())
 }

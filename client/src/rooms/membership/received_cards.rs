@@ -13,8 +13,7 @@ use crate::model::room_summary::RoomState;
 use crate::rooms::client_tx::ClientTx;
 use crate::rooms::{closed, devices, moved_accounts, owners, returns, room_events, team_rule};
 use crate::vault::messages::order::EventTime;
-use crate::vault::people::requests::{self, Answer};
-use crate::vault::people::wanted_chains;
+use crate::vault::people::{requests, wanted_chains};
 use crate::vault::rooms::room::RoomRow;
 use crate::vault::rooms::{admissions, memberships, removal_cards, room, successors};
 
@@ -39,7 +38,7 @@ pub(crate) async fn take_card(
     Ok(())
 }
 
-/// Keeps an inviter's card while their invitation is open, because they send no other card for ten minutes.
+/// Keeps an inviter's card while their invitation can be accepted, which includes one that the user has declined.
 async fn keep_with_invitation(
     tx: &mut ClientTx<'_>,
     signed: &Signed<Removal>,
@@ -47,16 +46,23 @@ async fn keep_with_invitation(
 ) -> Result<(), ClientError> {
     let db = tx.vault.db()?;
     if let Ok(Removal { room, sender, .. }) = signed.peek()
-        && requests::by_room(db, &room)
-            .await?
-            .is_some_and(|open| open.account == sender && open.answer != Answer::Blocked)
+        && requests::by_room(db, &room).await?.is_some_and(|request| request.account == sender)
+        && requests::welcome(db, &room).await?.is_some()
     {
         removal_cards::put_unverified(db, &sender, signed, received).await?;
     }
     Ok(())
 }
 
-/// Processes the cards that have waited for the chain of their sender, or for the answer to the sender's invitation.
+/// Processes the cards that have waited for the answer to their sender's invitation. They may still need the sender's chain.
+pub(crate) async fn after_joining(tx: &mut ClientTx<'_>, inviter: &AccountId) -> Result<(), ClientError> {
+    for (signed, received) in removal_cards::take_unverified(tx.vault.db()?, inviter).await? {
+        take_card(tx, &signed, received).await?;
+    }
+    Ok(())
+}
+
+/// Processes the cards that have waited for the chain of their sender.
 pub(crate) async fn take_waiting_cards(tx: &mut ClientTx<'_>, sender: &AccountId) -> Result<(), ClientError> {
     for (signed, received) in removal_cards::take_unverified(tx.vault.db()?, sender).await? {
         if let Some((room, removal)) = check_card(tx, &signed, received).await?
@@ -87,7 +93,7 @@ async fn check_card(
         && memberships::belongs(db, &room, &sender).await?
         && last_admission(tx, &room, &sender).await? <= time.min(received)
         && (account == own && is_believed(tx, &room, &sender).await?
-            || account == sender && rests_on_invitation(tx, &room, &sender).await?)
+            || [sender, own].contains(&account) && rests_on_invitation(tx, &room, &sender).await?)
     {
         return Ok(Some((room, removal)));
     }
@@ -137,7 +143,7 @@ async fn obey_card(
         return Ok(());
     }
     close_on_word_of(tx, &mut current, &removal).await?;
-    tell_stranded(tx, &current, received).await?;
+    tell_stranded(tx, &current, false, received).await?;
     let own = tx.owner.account.now();
     // The copy is received later, so a date in the future would outweigh an addition in between.
     if own.devices().len() > 1 && removal.time <= received {

@@ -6,11 +6,11 @@ use posthouse_spec::limits::{MAX_MEMBERSHIPS, MAX_UNREAD};
 use posthouse_spec::room::{Membership, MembershipState, Role, RoomContext};
 use posthouse_spec::{AccountId, Millis};
 
-use super::{apply, arrivals, newcomers, rules};
+use super::{apply, arrivals, left_behind, newcomers, rules};
 use crate::error::{ClientError, VaultError};
 use crate::model::room_change::{ChangeState, RoomChange};
 use crate::rooms::client_tx::ClientTx;
-use crate::rooms::{closed, lineage, owners, rights, team_rule};
+use crate::rooms::{lineage, owners, rights, team_rule};
 use crate::vault::db::sql::SqliteConnection;
 use crate::vault::delivery::sent_counts::{self, Marker};
 use crate::vault::messages::order::EventTime;
@@ -126,7 +126,7 @@ pub(crate) async fn take(
         (None, Some(account), _) if account == own => {
             let context = contexts::newest(tx.vault.db()?, &room.room).await?.filter(|_| room.is_current());
             if by != own && context.is_some_and(|context| rules::may_remove(&context, &by, &own)) {
-                closed::close_removed(tx, &mut room.clone(), by, EventTime::Decided(None)).await?;
+                left_behind::take_own_removal(tx, &mut room.clone(), by, EventTime::Decided(None)).await?;
             }
             return Ok(());
         }
