@@ -294,14 +294,18 @@ fn a_removed_founder_tells_a_newcomer_and_an_admin_whose_removal_they_have_misse
     });
 }
 
+async fn move_after_a_missed_removal(world: &mut World, group: RoomId) {
+    world.cut("a", "c");
+    world.change("olga", &group, "remove", "dave").await;
+    world.move_group("dave", &group).await;
+}
+
 #[test]
 fn a_newcomer_who_has_joined_a_removed_founder_is_told_at_once_and_can_join_the_real_group() {
     story(async |world| {
         world.add_people("olga@a finn@b dave@c").await;
         let group = world.group("olga", "dave").await;
-        world.cut("a", "c");
-        world.change("olga", &group, "remove", "dave").await;
-        world.move_group("dave", &group).await;
+        move_after_a_missed_removal(world, group).await;
         world.change("dave", &group, "add", "finn").await;
         world.joins("finn", &group).await;
         world.wait(60).await;
@@ -328,9 +332,7 @@ fn a_founders_card_that_arrives_before_the_invitation_is_accepted_still_counts()
     story(async |world| {
         world.add_people("olga@a finn@b gus@b dave@c").await;
         let group = world.group("olga", "dave").await;
-        world.cut("a", "c");
-        world.change("olga", &group, "remove", "dave").await;
-        world.move_group("dave", &group).await;
+        move_after_a_missed_removal(world, group).await;
         for name in ["finn", "gus"] {
             world.change("dave", &group, "add", name).await;
         }
@@ -355,9 +357,7 @@ fn a_removed_founder_withdraws_an_invitation_that_a_restore_has_lost() {
     story(async |world| {
         world.add_people("olga@a finn@b dave@c").await;
         let group = world.group("olga", "dave").await;
-        world.cut("a", "c");
-        world.change("olga", &group, "remove", "dave").await;
-        world.move_group("dave", &group).await;
+        move_after_a_missed_removal(world, group).await;
         world.wait(30).await;
         world.relay("c").back_up().await;
         world.change("dave", &group, "add", "finn").await;
@@ -377,9 +377,7 @@ fn a_founders_card_counts_for_an_invitation_that_was_declined_at_first() {
     story(async |world| {
         world.add_people("olga@a finn@b dave@c").await;
         let group = world.group("olga", "dave").await;
-        world.cut("a", "c");
-        world.change("olga", &group, "remove", "dave").await;
-        world.move_group("dave", &group).await;
+        move_after_a_missed_removal(world, group).await;
         world.change("dave", &group, "add", "finn").await;
         world.wait(30).await;
         let dave = world["dave"].alias().await;
@@ -471,9 +469,7 @@ fn a_founder_also_tells_somebody_whom_a_newcomer_has_invited() {
         let anybody_adds = RoomChange::Policy { write: None, add: Some(Role::Member), change: None };
         world["olga"].client.change_room(&group, &anybody_adds).await.expect("she owns it");
         world.wait(5).await;
-        world.cut("a", "c");
-        world.change("olga", &group, "remove", "dave").await;
-        world.move_group("dave", &group).await;
+        move_after_a_missed_removal(world, group).await;
         world.change("dave", &group, "add", "finn").await;
         world.joins("finn", &group).await;
         world.change("finn", &world["finn"].id_of(&group).await, "add", "gus").await;
