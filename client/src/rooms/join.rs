@@ -25,6 +25,7 @@ use crate::model::invite_link::JoinState;
 use crate::model::message::MessageState;
 use crate::model::room::RoomEvent;
 use crate::model::room_summary::RoomState;
+use crate::vault::account::records;
 use crate::vault::delivery::missing;
 use crate::vault::delivery::sent_counts::{self, Marker};
 use crate::vault::messages::message;
@@ -125,8 +126,9 @@ pub(crate) async fn join(
     if has_asked || is_only_device && was_member {
         members::backdate_stay(tx.vault.db()?, &room.room, &device).await?;
     }
-    if chat_before.is_some() && !was_member {
-        // The others take this device for a new one, although it has outdated settings.
+    let was_declined = records::find(tx.vault.db()?, &format!("refused/{}", room.room)).await?.is_some();
+    if chat_before.is_some() && !was_member || was_declined && room.is_group() {
+        // The others cannot know that this device has outdated settings, or has dropped them with a declined invitation.
         sent_counts::want_marker(tx.vault.db()?, &room.room, Marker::Asking).await?;
     }
     for member in members.iter().filter(|member| member.account != request.account) {

@@ -276,3 +276,18 @@ fn a_newcomer_is_not_taken_for_an_admin_who_has_moved_the_group() {
 fn a_newcomer_is_not_taken_for_a_member_who_has_moved_the_group() {
     story(async |world| nobody_is_named_as_the_mover(world, false).await);
 }
+
+#[test]
+fn a_group_that_was_declined_at_first_gets_its_name() {
+    story(async |world| {
+        world.add_people("olga@a bob@a finn@b").await;
+        let group = world.group("olga", "bob").await;
+        world.change("olga", &group, "add", "finn").await;
+        world.wait(60).await;
+        let (finn, olga) = (&world["finn"].client, world["olga"].alias().await);
+        finn.reject(Some(&olga)).await.expect("declined");
+        finn.accept(&olga).await.expect("accepted");
+        let is_named = async || finn.room(&group).await.is_ok_and(|room| room.name.as_deref() == Some("G"));
+        world.until("finn sees the name", is_named).await;
+    });
+}
