@@ -51,7 +51,7 @@ impl Store {
     /// Answers `lost` to messages that have waited since `before` for an unknown room, if its hub is
     /// this relay or has sent one of them. Then the Welcome cannot be late, so a restore has
     /// probably lost the room. The messages stay, in case it becomes known after all. A room
-    /// that this relay had left counts as unknown.
+    /// that this relay had left counts as unknown, and so does an epoch that it has not decided as the hub.
     ///
     /// # Errors
     /// The database cannot be read or written.
@@ -60,11 +60,13 @@ impl Store {
             let rows = Query::new(
                 "SELECT id FROM aside a WHERE reported = 0 AND received < ? \
                  AND (hub = ? OR (room, hub) IN (SELECT room, origin FROM aside WHERE hub = origin AND received < ?)) \
-                 AND NOT EXISTS (SELECT 1 FROM rooms r WHERE r.room = a.room AND r.active = 1) ORDER BY received, id LIMIT ?",
+                 AND NOT EXISTS (SELECT 1 FROM rooms r WHERE r.room = a.room AND r.active = 1 AND r.hub <> ?) \
+                 ORDER BY received, id LIMIT ?",
             )
             .bind(sql(before.0))
             .bind(self.domain().as_str())
             .bind(sql(before.0))
+            .bind(self.domain().as_str())
             .bind(RELEASE_CHUNK)
             .fetch_all(self.readers())
             .await
@@ -88,7 +90,7 @@ impl Tx {
         };
         for row in REPORT.fetch(self.conn.tx().await?, &ids, |query, id| query.bind(*id)).await? {
             if let Item::Message(MessageItem { room, mark: Some(mark), .. }) = row.cbor::<Item>(1)? {
-                let why = "the relay does not know the room; it was probably restored from an older copy";
+                let why = "the relay does not know the room or its latest changes; it was probably restored from an older copy";
                 self.report_undelivered(now, &row.domain(0)?, room, &mark, Undelivered::Lost, why).await?;
             }
         }

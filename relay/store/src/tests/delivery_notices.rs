@@ -121,8 +121,11 @@ async fn a_mark_that_is_not_this_relays_own_is_refused() {
 
 #[tokio::test]
 async fn a_message_for_a_lost_room_is_reported_once_and_not_early() {
-    let (lost, behind) = (World::new().await, World::with_room().await);
-    for world in [&lost, &behind] {
+    let (lost, restored_hub, behind) = (World::new().await, World::with_room().await, World::new().await);
+    let mut followed = state(Epoch(0), &[&behind.alice, &behind.bob]);
+    followed.context.ordering.leader.domain = domain("b.example");
+    behind.store.create_room(followed, [1; 32], vec![1]).await.unwrap();
+    for world in [&lost, &restored_hub, &behind] {
         assert_eq!(receive(world, 1, &[marked(9, b"mark")]).await, []);
         world.store.report_lost_rooms(LATER, NOW).await.unwrap();
         assert_eq!(reports(world).await, []);
@@ -131,6 +134,7 @@ async fn a_message_for_a_lost_room_is_reported_once_and_not_early() {
         }
     }
     assert_eq!(reports(&lost).await, [(b"mark".to_vec(), Undelivered::Lost)]);
+    assert_eq!(reports(&restored_hub).await, [(b"mark".to_vec(), Undelivered::Lost)]);
     assert_eq!(reports(&behind).await, []);
 }
 
