@@ -19,6 +19,7 @@ use crate::error::ClientError;
 use crate::identity::manifest_chain::SignatureCheck;
 use crate::identity::{manifest_chain, verification};
 use crate::model::room_summary::RoomState;
+use crate::vault::delivery::sent_counts::{self, Marker};
 use crate::vault::messages::order::EventTime;
 use crate::vault::rooms::room::RoomRow;
 use crate::vault::rooms::roster_checks;
@@ -155,6 +156,10 @@ async fn apply(
         room::set_rejoined(tx.vault.db()?, &room.room, epoch).await?;
         rejoins::remove(tx.vault.db()?, &room.room).await?;
         (room.state, room.first_epoch, room.reason) = (RoomState::Active, epoch, None);
+        if room.is_group() {
+            // The device could not read the markers of the epochs that it has skipped.
+            sent_counts::want_marker(tx.vault.db()?, &room.room, Marker::Asking).await?;
+        }
     }
     let founded = is_own && room.state == RoomState::Founding;
     if founded {

@@ -18,8 +18,8 @@ use crate::vault::messages::message::Incoming;
 use crate::vault::messages::unattributed::Unattributed;
 use crate::vault::messages::{deferred, message, order, unattributed, undecrypted};
 use crate::vault::people::requests;
-use crate::vault::rooms::room;
 use crate::vault::rooms::room::RoomRow;
+use crate::vault::rooms::{admissions, room};
 
 /// Number of deferred items that are read at a time.
 const DRAIN_PAGE: u32 = 64;
@@ -179,8 +179,12 @@ async fn store_undecrypted(
 ) -> Result<(), ClientError> {
     let hash = sha256(&message.body);
     // A ciphertext that arrives twice cannot be decrypted again, because its key was deleted after
-    // use. Nothing is lost. What a former room loses is requested by its count.
+    // use. Nothing is lost. What a former room loses is requested by its count, and so is what
+    // was meant for this account from before its admission.
     if !room.is_current()
+        || room.is_group()
+            && message.epoch < room.first_epoch
+            && message.received <= admissions::last(tx.vault.db()?, room).await?
         || message::was_opened(tx.vault.db()?, &hash).await?
         || unattributed::has(tx.vault.db()?, &hash).await?
     {

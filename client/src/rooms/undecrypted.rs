@@ -116,7 +116,10 @@ async fn resend(tx: &mut ClientTx<'_>, message: &Unattributed, unread: &Unread) 
             continue;
         }
         left -= 1;
-        let inner = sealed.content.and_then(|content| seal(&key, &room, body, &content));
+        // An answer is not kept. An empty request in its place shows the device that it has missed nothing for people.
+        let empty = || MimiContent::unread(rand::random(), &Unread::default()).to_cbor();
+        let content = if sealed.is_answer { Some(empty()) } else { sealed.content };
+        let inner = content.and_then(|content| seal(&key, &room, body, &content));
         let again = MimiContent::again(
             rand::random(),
             &Again { device, body: *body, sealed: inner, gap: None, lost: None },
@@ -184,6 +187,8 @@ pub(super) async fn decrypt_resent(
     let nested = MimiContent::from_cbor(&content)
         .is_ok_and(|content| content.as_again().is_some() || content.as_unread().is_some());
     if nested {
+        // It was not for people, so no line must say that they lack it.
+        undecrypted::close(tx.vault.db()?, again.body.as_bytes()).await?;
         return Ok(None);
     }
     Ok(Some(Unattributed {

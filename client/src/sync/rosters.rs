@@ -10,9 +10,10 @@ use posthouse_spec::card::Card;
 use posthouse_spec::cbor::List;
 use posthouse_spec::client::Refusal;
 use posthouse_spec::client::http::{Base64, CompareRequest, CompareResponse, RoomList, RosterAccount};
+use posthouse_spec::limits::MAX_DEVICES;
 use posthouse_spec::room::LeaveClaim;
 use posthouse_spec::room::Role;
-use posthouse_spec::{Epoch, Millis, PublicKey, RoomId};
+use posthouse_spec::{Epoch, Millis, PublicKey, RoomId, Signed};
 use reqwest::Method;
 
 use super::emitter::Emitter;
@@ -25,6 +26,7 @@ use crate::rooms::client_tx::ClientTx;
 use crate::rooms::owners;
 use crate::rooms::successor::Purpose;
 use crate::rooms::{decrypt, leaving, membership, moved_accounts, readmission, successor};
+use crate::vault::account::owner::Owner;
 use crate::vault::account::records;
 use crate::vault::db::sql::SqliteConnection;
 use crate::vault::delivery::missing;
@@ -164,6 +166,12 @@ async fn compare(
     if_supported(context.relay.ask(&context.owner, DOING, Method::POST, &path, Some(state)).await)
 }
 
+/// Returns the claim for a new leaf. Members accept it only if `leaves` names no leaf of the account's other devices.
+fn renewal_claim(owner: &Owner, room: &RoomId, leaves: List<PublicKey, MAX_DEVICES>) -> Signed<LeaveClaim> {
+    let (account, home) = (owner.account.id(), Some(owner.alias.domain.clone()));
+    owner.device.sign(&LeaveClaim { room: *room, account, leaves, home })
+}
+
 /// Sends the next few members a claim with which any of them can replace this device's leaf. If the user has left the room, and was
 /// not added again, it repeats the leave claim instead.
 async fn ask_members(
@@ -185,13 +193,8 @@ async fn ask_members(
         context.signals.connection.notify_one();
         return Ok(());
     }
-    let (owner, own) = (&context.owner, context.owner.account.id());
-    let card = Card::Readmit(owner.device.sign(&LeaveClaim {
-        room: *room,
-        account: own,
-        leaves,
-        home: Some(owner.alias.domain.clone()),
-    }));
+    let (own, card) =
+        (context.owner.account.id(), Card::Readmit(renewal_claim(&context.owner, room, leaves)));
     let others: Vec<_> =
         members.iter().filter(|member| member.account != own || members.len() == 1).collect();
     let skipped = usize::try_from(attempts).unwrap_or(0) * ASKED_AT_ONCE;
@@ -281,7 +284,10 @@ async fn recover(
     let (kept, members) = (suspect.kept.unwrap_or(Epoch(0)), members::list(tx.vault.db()?, id).await?);
     if room.hub != *own && !is_known {
         // Only an invitation tells this relay of the room again.
-        let claim = tx.vault.room(id)?.0.move_claim(&tx.owner.device, own).ok();
+        let device = tx.owner.device.device_id();
+        let leaf = tx.vault.room(id)?.0.members().into_iter().find(|leaf| leaf.member.device == device);
+        let leaves = List::new(Vec::from_iter(leaf.map(|leaf| leaf.claim.leaf_key))).unwrap_or_default();
+        let claim = Some(renewal_claim(tx.owner, id, leaves));
         reentries::put(
             tx.vault.db()?,
             &Reentry { room: *id, claim, founds: false, attempts: 0, due: Millis(0) },

@@ -16,6 +16,8 @@ pub(crate) struct SentMessage {
     pub(crate) epoch: Epoch,
     /// Plaintext, or `None` if it is no longer stored.
     pub(crate) content: Option<Vec<u8>>,
+    /// Whether it has only repeated other messages for one device.
+    pub(crate) is_answer: bool,
 }
 
 /// Records a sent ciphertext. Deletes those that no relay stores any more.
@@ -62,7 +64,7 @@ pub(crate) async fn find(
     body: &BodyHash,
 ) -> Result<Option<SentMessage>, VaultError> {
     let row = sql::query(
-        "SELECT s.room AS room, s.epoch AS epoch, m.content AS content FROM seals s
+        "SELECT s.room AS room, s.epoch AS epoch, m.content AS content, s.local IN (SELECT local FROM resent) AS is_answer FROM seals s
          LEFT JOIN messages m ON m.local = s.local WHERE s.body = ?",
     )
     .bind(body.as_bytes().as_slice())
@@ -73,6 +75,7 @@ pub(crate) async fn find(
             room: id(&row, "room", RoomId::from_slice)?,
             epoch: Epoch(number(&row, "epoch")?),
             content: row.try_get("content")?,
+            is_answer: number(&row, "is_answer")? == 1,
         })
     })
     .transpose()
