@@ -29,7 +29,7 @@ pub(crate) async fn close(
 ) -> Result<(), ClientError> {
     let id = room.room;
     room::set_state(tx.vault.db()?, &id, state, Some(reason)).await?;
-    room.state = state;
+    (room.state, room.reason) = (state, Some(reason.to_owned()));
     own_commits::remove(tx.vault.db()?, &id).await?;
     members::clear_leaving(tx.vault.db()?, &id).await?;
     room::remove_unpublished(tx.vault.db()?, &id).await?;

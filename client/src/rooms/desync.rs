@@ -25,7 +25,10 @@ pub(crate) async fn mark_desynced(
         // Nobody else is in a room that is being created, so there is nothing to rejoin.
         RoomState::Founding => return mark_broken(tx, room, why).await,
         // This device can no longer sign a leave claim.
-        RoomState::Left => return closed::close(tx, room, RoomState::Left, why).await,
+        RoomState::Left => {
+            let reason = room.reason.clone().unwrap_or_else(|| why.to_owned());
+            return closed::close(tx, room, RoomState::Left, &reason).await;
+        }
         RoomState::Waiting | RoomState::Broken | RoomState::Removed => return Ok(()),
     }
     let id = room.room;
