@@ -1,20 +1,14 @@
 //! Moving a group to another hub, and deciding on what the moves of others leave open. A group keeps its id.
 
 use std::collections::BTreeSet;
-use std::time::Duration;
 
-use posthouse_runtime::time::timeout;
 use posthouse_spec::cbor::Cbor as _;
-use posthouse_spec::client::Refusal;
-use posthouse_spec::client::http::EntranceResponse;
 use posthouse_spec::content::{MimiContent, Readmission, Unread};
 use posthouse_spec::room::Role;
 use posthouse_spec::{AccountId, RoomId};
-use reqwest::Method;
 
 use super::Client;
 use super::rooms::{context_and_role, not_allowed, usable_room};
-use crate::context::Context;
 use crate::error::room::RoomFault;
 use crate::error::{ClientError, VaultError};
 use crate::identity::verification;
@@ -22,6 +16,7 @@ use crate::model::moving::{RoomMoves, SuccessorOffer};
 use crate::model::person::PeerRef;
 use crate::model::room_summary::RoomState;
 use crate::rooms::client_tx::ClientTx;
+use crate::rooms::lost_hub::{self, HubState};
 use crate::rooms::offers::Verdict;
 use crate::rooms::own_commit::failed;
 use crate::rooms::successor::Purpose;
@@ -57,7 +52,7 @@ impl Client {
         if role == Some(Role::Member)
             && is_intact
             && !takes_over
-            && Box::pin(hub_answers(&self.0, &row.room)).await?
+            && Box::pin(lost_hub::probe(&self.0, &row.room)).await? == HubState::Works
         {
             return Err(failed(
                 "move the group",
@@ -259,27 +254,6 @@ async fn group(db: &mut SqliteConnection, room: &RoomId) -> Result<RoomRow, Clie
 
 async fn peer(db: &mut SqliteConnection, account: AccountId) -> Result<PeerRef, VaultError> {
     Ok(PeerRef { alias: contacts::alias_and_standing(db, &account).await?.0, account })
-}
-
-/// Checks whether this account's relay reaches the hub of a room. The relay forwards this request to the hub.
-async fn hub_answers(context: &Context, room: &RoomId) -> Result<bool, ClientError> {
-    const HUB_TIMEOUT: Duration = Duration::from_secs(10);
-    let path = format!("/v1/rooms/{room}/entrance");
-    let asked = context.relay.ask::<EntranceResponse>(
-        &context.owner,
-        "move the group",
-        Method::GET,
-        &path,
-        None::<&()>,
-    );
-    match timeout(HUB_TIMEOUT, asked).await {
-        Ok(Ok(_) | Err(ClientError::Refused { reason: Refusal::NotFound, .. })) => Ok(true),
-        Err(_)
-        | Ok(Err(ClientError::Refused {
-            reason: Refusal::RelayUnreachable | Refusal::UnknownRoom, ..
-        })) => Ok(false),
-        Ok(Err(error)) => Err(error),
-    }
 }
 
 /// Checks whether a move of a group would make this account its only owner.

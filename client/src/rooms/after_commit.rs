@@ -275,10 +275,14 @@ pub(super) async fn report_differences(
         });
     }
     for known in memberships::all(tx.vault.db()?, &to.chat).await? {
-        // The removal got its line when this device learned of it.
+        // The removal has a line of its own, because somebody other than the founder may have made it.
         let account = &known.membership.account;
         if known.is_back && !snapshots[1].accounts.contains(account) {
             snapshots[0].accounts.remove(account);
+            if known.lacks_line {
+                memberships::set_lacks_line(tx.vault.db()?, &to.chat, account, false).await?;
+                membership::apply::show(tx, to, &known.membership, None).await?;
+            }
         }
     }
     // A founder who is an owner only until the owners have arrived is no news.

@@ -24,7 +24,8 @@ use super::prepare_change::PreparedChanges;
 use super::readmission::Replacement;
 use super::team_rule;
 use super::{
-    create, desync, devices, leaf_renewal, lineage, membership, own_commit, plan, prepare_change, rights,
+    create, desync, devices, leaf_renewal, lineage, lost_hub, membership, own_commit, plan, prepare_change,
+    rights,
 };
 use crate::clock;
 use crate::context::Context;
@@ -429,6 +430,9 @@ async fn handle_refusal(
         // Only active rooms were compared after the restore.
         room::set_state(tx.vault.db()?, id, RoomState::Active, None).await?;
         roster_checks::suspect(tx.vault.db()?, Some(id), tx.now).await?;
+    }
+    if is_lost && let Some(room) = room::by_id(tx.vault.db()?, id).await? {
+        lost_hub::plan_successor(&mut tx, &room).await?;
     }
     // `attempts` also counts commits that lost to others, so it limits only this kind of refusal.
     let is_final = !no_ticket || deciding.iter().any(|change| change.attempts + 1 >= MAX_ATTEMPTS);

@@ -13,8 +13,8 @@ use super::authorship::Authorship;
 use super::client_tx::ClientTx;
 use super::{
     authorship, bans, chain_news, clearing, counts, device_room, device_room_history, devices, facts,
-    introduction, leaving, lost_messages, membership, message_actions, notes, profile, readmission, rights,
-    room_events, slots, team_choice, team_leavers, timers, twin_chats, undecrypted,
+    former_rooms, introduction, leaving, lost_messages, membership, message_actions, notes, profile,
+    readmission, rights, room_events, slots, team_choice, team_leavers, timers, twin_chats, undecrypted,
 };
 use crate::error::ClientError;
 use crate::model::body::MessageBody;
@@ -28,7 +28,7 @@ use crate::vault::people::contacts::Relationship;
 use crate::vault::people::suspensions;
 use crate::vault::people::{contacts, wanted_chains};
 use crate::vault::rooms::room::RoomRow;
-use crate::vault::rooms::{changes, contexts, expected_arrivals, memberships, room};
+use crate::vault::rooms::{contexts, expected_arrivals, room};
 
 /// Opened messages of one room that wait for a chain, items.
 const MAX_UNATTRIBUTED: u64 = 1_000;
@@ -116,11 +116,7 @@ pub(crate) async fn attribute(
 /// Takes a message whose sender is confirmed. If it was sent again, its own room may be another one than `room`.
 async fn store(tx: &mut ClientTx<'_>, room: &mut RoomRow, message: &Unattributed) -> Result<(), ClientError> {
     let sender = &message.account;
-    if !room.is_current() && !is_heard_in_former(tx, room, sender).await? {
-        let extras = MimiContent::from_cbor(&message.content).ok().and_then(|content| content.extras().ok());
-        if extras.is_some_and(|extras| extras.count.is_some()) {
-            membership::left_behind::send_card(tx, room, sender, Some(message.received)).await?;
-        }
+    if !room.is_current() && !former_rooms::admit(tx, room, message).await? {
         return Ok(());
     }
     if room.chat != room.room {
@@ -157,18 +153,6 @@ async fn store(tx: &mut ClientTx<'_>, room: &mut RoomRow, message: &Unattributed
         };
     }
     store_in_chat(tx, room, message, content, extras.count).await
-}
-
-/// Checks whether a message in a former room of a group counts: both its sender and this account must still be in the group.
-async fn is_heard_in_former(
-    tx: &mut ClientTx<'_>,
-    room: &RoomRow,
-    sender: &AccountId,
-) -> Result<bool, ClientError> {
-    // If they are still awaited, their relay is back.
-    tx.work |= !changes::hasten_carried(tx.vault.db()?, sender).await?.is_empty();
-    Ok(memberships::belongs(tx.vault.db()?, room, sender).await?
-        && room::by_id(tx.vault.db()?, &room.current).await?.is_some_and(|current| !current.is_over()))
 }
 
 /// Takes an `unread` or an `again`, and returns the messages that it brings. Returns `None` for other content.
@@ -235,7 +219,7 @@ async fn take_statements(
     if !devices::is_active(tx, &by, &message.device).await? {
         return Ok(());
     }
-    membership::statements::take(tx, room, (by, time), said).await?;
+    membership::statements::take(tx, room, (by, time), message.received, said).await?;
     rights::statements::take(tx, room, (by, message.device, time), said).await?;
     if let Some(former) = &said.former {
         Box::pin(twin_chats::merge(tx, room, (by, time), former)).await?;
@@ -300,6 +284,7 @@ async fn store_in_chat(
     if let Some(context) = &context
         && room.kind != RoomKind::Direct
         && context.role(sender) < context.policy.write
+        && !former_rooms::was_permitted(tx, room, message).await?
     {
         // Relays let the clients of those who do not write talk to each other; people are not bothered with it.
         tx.note_control(message).await?;

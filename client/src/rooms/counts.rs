@@ -22,6 +22,7 @@ use crate::vault::messages::unattributed::Unattributed;
 use crate::vault::messages::{message, system_messages, undecrypted};
 use crate::vault::people::contacts;
 use crate::vault::people::contacts::Relationship;
+use crate::vault::rooms::claimed_ancestors;
 use crate::vault::rooms::room::RoomRow;
 
 /// Highest count that is believed. The vault has signed numbers.
@@ -97,12 +98,15 @@ pub(super) async fn take_marker(
     // Whatever caused the marker may have cost a request or its answer, too.
     missing::ask_again(tx.vault.db()?, &via.current, Some(&message.device)).await?;
     tx.work = true;
+    // A newcomer to a successor may have been a member before, and have lost the first invitation. Only the author knows.
+    let is_newcomer = !claimed_ancestors::of(tx.vault.db()?, &via.chat).await?.is_empty();
     for newest in newest {
         if newest.count < MAX_COUNT
             && missing::has_place(tx.vault.db()?, &newest.room, &message.device).await?
         {
             let before = missing::raise(tx.vault.db()?, &newest.room, &message.device, newest.count).await?;
-            note_gap(tx, via, message, before, newest).await?;
+            let epoch = if is_newcomer { newest.epoch.max(message.epoch) } else { newest.epoch };
+            note_gap(tx, via, message, before, &Newest { epoch, ..*newest }).await?;
         }
     }
     Ok(())

@@ -8,7 +8,7 @@ use posthouse_spec::client::delivery::WelcomeDelivery;
 use posthouse_spec::manifest::Manifest;
 use posthouse_spec::policy::Member;
 use posthouse_spec::room::{Decision, RoomKind};
-use posthouse_spec::{AccountId, RoomId};
+use posthouse_spec::{AccountId, Millis, RoomId};
 
 use super::client_tx::ClientTx;
 use super::decisions::is_hub;
@@ -16,8 +16,8 @@ use super::decrypt::{drain, drain_with};
 use super::devices::Urgency;
 use super::room_events::emit_room_changed;
 use super::{
-    after_commit, device_checks, devices, introduction, leaf_renewal, lost_messages, membership, returns,
-    room_events, switch,
+    after_commit, device_checks, devices, introduction, leaf_renewal, lost_messages, membership, offers,
+    returns, room_events, switch,
 };
 use crate::error::ClientError;
 use crate::model::event::Event;
@@ -102,6 +102,8 @@ pub(crate) async fn join(
         manifest: decision.manifest,
         reason: None,
     };
+    let lacks_settings = (has_asked || request.account == own)
+        && state.context().role(&request.account) < state.context().policy.change;
     tx.vault.put_room(state);
     let now = tx.now;
     room::insert(tx.vault.db()?, &room, now).await?;
@@ -114,8 +116,11 @@ pub(crate) async fn join(
         introduction::after_accepting(tx, &request.alias).await?;
     }
     let may_be_lost = requests::is_from_before_restore(tx.vault.db()?, &request.room).await?;
+    // The line of a move follows that of its offer.
+    let invited =
+        requests::offers(tx.vault.db()?, &known_as).await?.is_empty().then_some(decision.time).flatten();
     requests::remove(tx.vault.db()?, &request.room).await?;
-    let mut room = enter_chat(tx, room, before.as_ref(), &known_as, &members).await?;
+    let mut room = enter_chat(tx, room, before.as_ref(), &known_as, &members, invited).await?;
     if room.is_group() {
         record_entry(tx, &room, welcome, decision, was_member).await?;
     }
@@ -127,7 +132,7 @@ pub(crate) async fn join(
         members::backdate_stay(tx.vault.db()?, &room.room, &device).await?;
     }
     let was_declined = records::find(tx.vault.db()?, &format!("refused/{}", room.room)).await?.is_some();
-    if chat_before.is_some() && !was_member || was_declined && room.is_group() {
+    if chat_before.is_some() && (!was_member || lacks_settings) || was_declined && room.is_group() {
         // The others cannot know that this device has outdated settings, or has dropped them with a declined invitation.
         sent_counts::want_marker(tx.vault.db()?, &room.room, Marker::Asking).await?;
     }
@@ -157,6 +162,7 @@ pub(crate) async fn join(
         // The removal has waited with the invitation.
         return emit_room_changed(tx, &room).await;
     }
+    Box::pin(offers::reconsider(tx, &room)).await?;
     devices::reconcile(tx, &room.room, &own, Urgency::Soon).await?;
     if welcome.claim.peek().is_ok_and(|claim| !inviter.is_active(&claim.device)) {
         // The device that replaces it was announced when this one was not in the room yet.
@@ -200,6 +206,7 @@ async fn enter_chat(
     before: Option<&RoomRow>,
     known_as: &RoomId,
     leaves: &[Member],
+    invited: Option<Millis>,
 ) -> Result<RoomRow, ClientError> {
     let id = room.room;
     if let Some(before) = before {
@@ -212,7 +219,7 @@ async fn enter_chat(
     }
     after_commit::record(tx, &id).await?;
     if room.is_group() {
-        switch::relink(tx, known_as).await?;
+        switch::relink_as_of(tx, known_as, invited).await?;
     }
     let room = room::by_id(tx.vault.db()?, &id).await?.unwrap_or(room);
     if room.is_current() {

@@ -9,13 +9,14 @@ use posthouse_spec::cbor::{Cbor as _, List, Octets};
 use posthouse_spec::client::delivery::{Failure, NoticeDelivery};
 use posthouse_spec::content::{Again, Gap, MimiContent, Resent, Unread};
 use posthouse_spec::limits::MAX_UNREAD;
+use posthouse_spec::room::RoomKind;
 use posthouse_spec::slot::SlotKind;
-use posthouse_spec::{BodyHash, Domain, RoomId};
+use posthouse_spec::{AccountId, BodyHash, Domain, RoomId};
 
 use super::client_tx::ClientTx;
 use super::devices::Urgency;
 use super::undelivered;
-use super::{closed, counts, devices, membership, room_events, team_rule, undecrypted};
+use super::{closed, counts, devices, lost_hub, membership, room_events, team_rule, undecrypted};
 use crate::error::{ClientError, VaultError};
 use crate::model::moving::ChatNotice;
 use crate::model::room_summary::{RoomState, RoomSummary};
@@ -64,13 +65,17 @@ pub(crate) async fn after_restore(tx: &mut ClientTx<'_>, relay: &Domain) -> Resu
                 tx.work = true;
             }
             _ => {
-                // If the relay has lost the room, its answer to a message says so.
-                sent_counts::want_marker(
-                    tx.vault.db()?,
-                    &room.room,
-                    if room.first_epoch.0 == 0 { Marker::Always } else { Marker::IfCounted },
-                )
-                .await?;
+                // If the relay has lost the room, its answer to a message from the hub says so.
+                let silent = silent_members(tx, &room, relay).await?;
+                let probes = room.first_epoch.0 == 0
+                    || !silent.is_empty()
+                        && room.hub == tx.owner.alias.domain
+                        && room.kind == RoomKind::Group;
+                let marker = if probes { Marker::Always } else { Marker::IfCounted };
+                sent_counts::want_marker(tx.vault.db()?, &room.room, marker).await?;
+                if !silent.is_empty() && lost_hub::is_deserted(tx, &room).await? {
+                    invite_again(tx, &room, silent).await?;
+                }
                 compare(tx, &room.room).await?;
             }
         }
@@ -86,6 +91,37 @@ pub(crate) async fn after_restore(tx: &mut ClientTx<'_>, relay: &Domain) -> Resu
     Ok(())
 }
 
+/// Returns the members of a group at another relay.
+async fn members_at(
+    tx: &mut ClientTx<'_>,
+    room: &RoomRow,
+    relay: &Domain,
+) -> Result<Vec<AccountId>, ClientError> {
+    if !room.is_group() || room.state != RoomState::Active || *relay == tx.owner.alias.domain {
+        return Ok(Vec::new());
+    }
+    let all = members::list(tx.vault.db()?, &room.room).await?.into_iter().map(|member| member.row);
+    Ok(all.filter(|member| member.home == *relay).map(|member| member.account).collect())
+}
+
+/// Returns the members at another relay if none of them has given a sign in a room. Somebody who has joined it notices its loss.
+async fn silent_members(
+    tx: &mut ClientTx<'_>,
+    room: &RoomRow,
+    relay: &Domain,
+) -> Result<Vec<AccountId>, ClientError> {
+    let has_entered = tx.vault.room(&room.room).is_ok_and(|(state, _)| {
+        state.members().iter().any(|leaf| leaf.member.home == *relay && state.has_acted(leaf.member.leaf))
+    });
+    let silent = if has_entered { Vec::new() } else { members_at(tx, room, relay).await? };
+    for account in &silent {
+        if members::has_written(tx.vault.db()?, &room.room, account).await? {
+            return Ok(Vec::new());
+        }
+    }
+    Ok(silent)
+}
+
 /// Handles a relay's notice that a message was not delivered.
 pub(crate) async fn take_notice(tx: &mut ClientTx<'_>, notice: &NoticeDelivery) -> Result<(), ClientError> {
     if notice.failure == Failure::Lost
@@ -94,23 +130,24 @@ pub(crate) async fn take_notice(tx: &mut ClientTx<'_>, notice: &NoticeDelivery) 
         if room.peer.is_some() {
             replace_direct(tx, &room).await?;
         } else if room.is_group() && room.is_current() {
-            invite_again(tx, &room, &notice.relay).await?;
+            let forgotten = members_at(tx, &room, &notice.relay).await?;
+            invite_again(tx, &room, forgotten).await?;
+            if notice.relay == room.hub {
+                lost_hub::plan_successor(tx, &room).await?;
+            }
         }
     }
     undelivered::take_notice(tx, notice).await
 }
 
 /// Invites the members again whose relay has lost a group. Those who have joined it ask for that themselves.
-async fn invite_again(tx: &mut ClientTx<'_>, room: &RoomRow, relay: &Domain) -> Result<(), ClientError> {
-    if room.state != RoomState::Active || *relay == tx.owner.alias.domain {
-        return Ok(());
-    }
-    for member in members::list(tx.vault.db()?, &room.room)
-        .await?
-        .into_iter()
-        .filter(|member| member.row.home == *relay)
-    {
-        let (db, account) = (tx.vault.db()?, member.row.account);
+async fn invite_again(
+    tx: &mut ClientTx<'_>,
+    room: &RoomRow,
+    accounts: Vec<AccountId>,
+) -> Result<(), ClientError> {
+    for account in accounts {
+        let db = tx.vault.db()?;
         let mover = Mover { is_forgotten: true, ..movers::find(db, &room.room, &account).await? };
         movers::put(db, &room.room, &account, &mover).await?;
         devices::reconcile(tx, &room.room, &account, Urgency::Soon).await?;

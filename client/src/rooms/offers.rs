@@ -148,6 +148,35 @@ pub(crate) async fn judge(
     })
 }
 
+/// Takes the requests for successors again that came while the account was out of a group, if a member would follow them without a
+/// question. The user has agreed to be in the group by now, and would hear nothing in the room that it has left.
+pub(super) async fn reconsider(tx: &mut ClientTx<'_>, joined: &RoomRow) -> Result<(), ClientError> {
+    if !joined.is_group() || !joined.is_current() {
+        return Ok(());
+    }
+    for request in requests::open(tx.vault.db()?).await? {
+        let db = tx.vault.db()?;
+        if request.answer == Answer::Asking
+            && request.kind == joined.kind
+            && let Some(welcome) = requests::welcome(db, &request.room).await?
+            && let Ok(KeyClaim { continues: Some(continues), .. }) = welcome.claim.peek()
+            && continues.room == request.room
+            && room::by_id(db, &request.room).await?.is_none()
+            && welcome::previous_room(db, &continues)
+                .await?
+                .is_some_and(|previous| previous.is_vouched && previous.room == joined.room)
+            && let Ok(next) = Observer::from_group_info(&welcome.group_info)
+            && let Some(inviter) = next.signer(&welcome.group_info).cloned()
+            && let role = role_of(tx, joined, &joined.room, &inviter).await?
+            && doubts(tx, joined, &joined.room, (next, role), &BTreeSet::new()).await?.is_none()
+        {
+            requests::set_continues(tx.vault.db()?, &request.room, Some(&joined.room), Answer::Accepted)
+                .await?;
+        }
+    }
+    Ok(())
+}
+
 /// Returns who has entered the room of an invitation, before it or since, unless one of them was there as a member of the group.
 async fn only_outsiders(
     tx: &mut ClientTx<'_>,
@@ -182,6 +211,25 @@ async fn only_outsiders(
         }
     }
     Ok(Some(entered))
+}
+
+/// Checks whether commits that followed an invitation are lost, for example because they have expired. They may have shown that the
+/// members have entered its room.
+pub(crate) async fn lacks_commits(tx: &mut ClientTx<'_>, request: &RequestRow) -> Result<bool, ClientError> {
+    let Some(mut reached) = invited_room(tx, request).await?.map(|room| room.epoch()) else {
+        return Ok(false);
+    };
+    for held in deferred::next(tx.vault.db()?, &request.room, 0, MAX_ITEMS).await? {
+        if let Delivery::Decided(delivery) = held.item
+            && let Ok(decision) = delivery.decided.decision.peek()
+        {
+            if decision.epoch > reached {
+                return Ok(true);
+            }
+            reached = reached.max(decision.epoch.next());
+        }
+    }
+    Ok(false)
 }
 
 /// Returns the founder of a successor and their former role, if they are an owner only because a room needs one.

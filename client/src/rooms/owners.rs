@@ -49,7 +49,7 @@ pub(super) async fn as_decided(
 }
 
 /// Checks whether an account owns a room, and does not only act as an owner.
-pub(super) async fn is_owner(
+pub(crate) async fn is_owner(
     db: &mut SqliteConnection,
     room: &RoomId,
     account: &AccountId,

@@ -69,11 +69,21 @@ pub(crate) async fn put_notice(
     room: &RoomId,
     notice: ChatNotice,
 ) -> Result<u64, ClientError> {
+    put_dated_notice(tx, room, notice, None).await
+}
+
+/// Adds a notice at the time of a hub's decision, if that is known.
+pub(super) async fn put_dated_notice(
+    tx: &mut ClientTx<'_>,
+    room: &RoomId,
+    notice: ChatNotice,
+    decided: Option<Millis>,
+) -> Result<u64, ClientError> {
     let who = match notice.account() {
         Some(account) => name(tx, &account).await?,
         None => String::new(),
     };
-    let (text, now, time) = (notice.line(&who), tx.time(), EventTime::Decided(None));
+    let (text, now, time) = (notice.line(&who), tx.time(), EventTime::Decided(decided));
     let line = SystemMessage {
         room,
         by: None,

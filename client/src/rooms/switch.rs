@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use posthouse_spec::room::{MembershipState, Role};
-use posthouse_spec::{AccountId, RoomId};
+use posthouse_spec::{AccountId, Millis, RoomId};
 
 use super::client_tx::ClientTx;
 use super::devices::Urgency;
@@ -22,11 +22,20 @@ use crate::vault::rooms::room::RoomRow;
 use crate::vault::rooms::roster_checks;
 use crate::vault::rooms::{
     applicants, awaited_members, changes, contexts, decided_rights, foreign_devices, invite_links, members,
-    memberships, reentries, room, successors,
+    memberships, profiles, reentries, room, successors,
 };
 
 /// Determines the current room of a group again, after a successor was joined or its record has changed.
 pub(crate) async fn relink(tx: &mut ClientTx<'_>, room: &RoomId) -> Result<(), ClientError> {
+    relink_as_of(tx, room, None).await
+}
+
+/// Does the same, and shows a move at the time at which this device was `invited`.
+pub(super) async fn relink_as_of(
+    tx: &mut ClientTx<'_>,
+    room: &RoomId,
+    invited: Option<Millis>,
+) -> Result<(), ClientError> {
     let before = room::current(tx.vault.db()?, room).await?;
     successors::link(tx.vault.db()?).await?;
     tx.work = true;
@@ -35,8 +44,13 @@ pub(crate) async fn relink(tx: &mut ClientTx<'_>, room: &RoomId) -> Result<(), C
         return Ok(());
     };
     let is_set_aside = successors::is_set_aside(tx.vault.db()?, &before.room).await?;
+    // Settings stay behind if the device has taken the room for a group of its own.
+    let was_apart = now.chat != now.room && profiles::find(tx.vault.db()?, &now.room).await?.is_some();
+    if (is_set_aside || was_apart) && now.is_in_use() {
+        sent_counts::want_marker(tx.vault.db()?, &now.room, sent_counts::Marker::Asking).await?;
+    }
     if !before.is_over() && !is_set_aside {
-        return Box::pin(switch(tx, &before, &now)).await;
+        return Box::pin(switch(tx, &before, &now, invited)).await;
     }
     // What the device knew of the members is outdated, and it has nothing to take along.
     awaited_members::clear(tx.vault.db()?, &now.chat).await?;
@@ -44,14 +58,18 @@ pub(crate) async fn relink(tx: &mut ClientTx<'_>, room: &RoomId) -> Result<(), C
     missing::forget(tx.vault.db()?, &before.room).await?;
     sent_counts::add_audience(tx.vault.db()?, &now.room).await?;
     if is_set_aside && now.is_in_use() {
-        sent_counts::want_marker(tx.vault.db()?, &now.room, sent_counts::Marker::Asking).await?;
         tx.compare_rooms_soon().await?;
     }
     room_events::emit_room_changed(tx, &now).await
 }
 
 /// Takes along what waits in the room that was current, and shows what differs in the new one.
-async fn switch(tx: &mut ClientTx<'_>, from: &RoomRow, to: &RoomRow) -> Result<(), ClientError> {
+async fn switch(
+    tx: &mut ClientTx<'_>,
+    from: &RoomRow,
+    to: &RoomRow,
+    invited: Option<Millis>,
+) -> Result<(), ClientError> {
     let own = tx.owner.account.id();
     let succession = successors::find(tx.vault.db()?, &to.room).await?;
     let left = successors::find(tx.vault.db()?, &from.room).await?;
@@ -109,7 +127,7 @@ async fn switch(tx: &mut ClientTx<'_>, from: &RoomRow, to: &RoomRow) -> Result<(
             Some(account) => ChatNotice::GroupMoved { account, hub: to.hub.clone() },
             None => ChatNotice::HubChanged { hub: to.hub.clone() },
         };
-        room_events::put_notice(tx, &to.room, notice).await?;
+        room_events::put_dated_notice(tx, &to.room, notice, invited).await?;
     }
     // The founder has not made the changes since the backup, and a merged chat has the lines of both rooms.
     if !is_outdated && !is_merged {

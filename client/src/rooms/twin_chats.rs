@@ -3,9 +3,11 @@
 
 use std::collections::BTreeSet;
 
+use posthouse_spec::room::Role;
 use posthouse_spec::{AccountId, Millis, RoomId};
 
 use super::client_tx::ClientTx;
+use super::membership::statements;
 use super::succession_rules::GroupState;
 use super::{lineage, owners, succession_rules, switch};
 use crate::error::ClientError;
@@ -62,7 +64,7 @@ pub(super) async fn merge(
     Ok(())
 }
 
-/// Checks whether `by` could have moved the twin to `room`, and could have added its members there.
+/// Checks whether `by` could have moved the twin to `room`. Unless they could have added its members there, nothing may differ.
 async fn is_backed(
     tx: &mut ClientTx<'_>,
     twin: &RoomRow,
@@ -75,11 +77,13 @@ async fn is_backed(
         return Ok(false);
     };
     let db = tx.vault.db()?;
-    let ours = GroupState { context: owners::as_decided(db, &twin.room, ours.context).await?, ..ours };
-    let role = ours.context.role(by);
+    let mut ours = GroupState { context: owners::as_decided(db, &twin.room, ours.context).await?, ..ours };
+    let awaited = statements::absent(db, twin).await?;
+    ours.members.extend(awaited.into_iter().filter(|account| theirs.members.contains(account)));
+    let may_add = theirs.context.role(by) >= theirs.context.policy.add;
+    let role = if may_add { ours.context.role(by) } else { Role::Member };
     Ok(memberships::belongs(db, twin, by).await?
         && memberships::belongs(db, room, by).await?
-        && theirs.context.role(by) >= theirs.context.policy.add
         && succession_rules::is_followed(&ours, &theirs, role, &BTreeSet::new()))
 }
 

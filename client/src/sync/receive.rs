@@ -221,8 +221,11 @@ async fn into_room(tx: &mut ClientTx<'_>, room: &mut RoomRow, item: &Delivery) -
         let reason = "too many messages of a later epoch are waiting; ask the sender to repeat this one";
         decrypt::put_line(tx, room, message, reason, None).await?;
     }
-    if matches!(item, Delivery::Message(message) if message.epoch > room.epoch) {
+    if let Delivery::Message(message) = item
+        && message.epoch > room.epoch
+    {
         lost_messages::redirect(tx, room).await?;
+        left_behind::tell_possible_authors(tx, room, &message.origin).await?;
     }
     if room.epoch > epoch {
         decrypt::drain(tx, room).await?;

@@ -3,7 +3,7 @@
 use posthouse_crypto::KnownAccount;
 use posthouse_spec::card::Card;
 use posthouse_spec::client::Refusal;
-use posthouse_spec::{AccountId, Millis};
+use posthouse_spec::{AccountId, Millis, RoomId};
 
 use super::emitter::Emitter;
 use crate::clock;
@@ -12,8 +12,9 @@ use crate::error::ClientError;
 use crate::model::room_summary::RoomState;
 use crate::rooms::client_tx::ClientTx;
 use crate::rooms::direct_room::DirectRoomOutcome;
+use crate::rooms::lost_hub::{self, HubState};
 use crate::rooms::successor::Purpose;
-use crate::rooms::{devices, direct_room, moved_accounts, successor};
+use crate::rooms::{devices, direct_room, moved_accounts, owners, successor};
 use crate::vault::delivery::sent_counts::{self, Marker};
 use crate::vault::people::contacts::{Contact, Relationship};
 use crate::vault::people::{contacts, deleted_accounts, former_aliases, requests};
@@ -112,8 +113,14 @@ async fn enter_group(context: &Context, emitter: &Emitter, entry: &Reentry) -> R
     let mut tx = ClientTx::begin(context).await?;
     let room = match room::by_id(tx.vault.db()?, &entry.room).await?.filter(RoomRow::is_current) {
         Some(room) if room.state == RoomState::Active && entry.founds => {
-            let is_split = !requests::offers(tx.vault.db()?, &room.room).await?.is_empty();
-            (is_split || devices::has_stranded_owner(&mut tx, &room).await?).then_some(room)
+            let is_split = !requests::offers(tx.vault.db()?, &room.room).await?.is_empty()
+                && owners::is_owner(tx.vault.db()?, &room.room, &context.owner.account.id()).await?;
+            let is_needed = is_split || devices::has_stranded_owner(&mut tx, &room).await?;
+            if !is_needed && lost_hub::is_deserted(&mut tx, &room).await? {
+                tx.commit().await?;
+                return Box::pin(replace_hub(context, emitter, &room.room)).await;
+            }
+            is_needed.then_some(room)
         }
         room => room.filter(|room| room.state == RoomState::Broken),
     };
@@ -125,6 +132,29 @@ async fn enter_group(context: &Context, emitter: &Emitter, entry: &Reentry) -> R
     emitter.emit_all(tx.commit().await?.0).await;
     context.signals.want_work();
     Ok(room.is_none() || entry.founds)
+}
+
+/// Founds a successor if the hub confirms that it has lost a room. Returns whether nothing is left to do.
+async fn replace_hub(context: &Context, emitter: &Emitter, id: &RoomId) -> Result<bool, ClientError> {
+    let hub = lost_hub::probe(context, id).await?;
+    let mut tx = ClientTx::begin(context).await?;
+    // An older invitation that is no offer is a removed person's.
+    let is_invited = !requests::offers(tx.vault.db()?, id).await?.is_empty()
+        || requests::to_successors(tx.vault.db()?).await?.iter().any(|request| {
+            request.continues == Some(*id)
+                && tx.now < tx.local_time(request.received).after(2 * FIRST_WAIT_MS)
+        });
+    if hub == HubState::HasLostRoom
+        && !is_invited
+        && let Some(room) = room::by_id(tx.vault.db()?, id).await?
+        && lost_hub::is_deserted(&mut tx, &room).await?
+        && !owners::are_deleted(tx.vault.db()?, &room).await?
+    {
+        successor::found(&mut tx, &room, Purpose::Heal).await?;
+    }
+    emitter.emit_all(tx.commit().await?.0).await;
+    context.signals.want_work();
+    Ok(hub == HubState::Works || hub == HubState::HasLostRoom && !is_invited)
 }
 
 /// Sends cards to the next few members. Owners and admins are first, and those at a relay that this account has left are last.

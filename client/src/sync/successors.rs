@@ -80,6 +80,12 @@ pub(super) async fn admit(
             }
         }
         Verdict::Lost => offers::refuse(&mut tx, &request.room).await?,
+        Verdict::Outsiders(_) if offers::lacks_commits(&mut tx, request).await? => {
+            // The device then lacks the room, and asks its members for an invitation.
+            requests::remove(tx.vault.db()?, &request.room).await?;
+            tx.compare_rooms_soon().await?;
+            context.signals.want_work();
+        }
         Verdict::Outsiders(entered) => {
             requests::clear_offered(tx.vault.db()?, &request.room).await?;
             left_behind::tell_outsiders(&mut tx, request, entered).await?;

@@ -18,6 +18,7 @@ mod missed_changes;
 mod moves;
 mod newcomers;
 mod outages;
+mod removed_admins;
 mod restores;
 mod returns;
 mod staying_behind;

@@ -291,3 +291,51 @@ fn a_group_that_was_declined_at_first_gets_its_name() {
         world.until("finn sees the name", is_named).await;
     });
 }
+
+#[test]
+fn a_plain_member_vouches_for_a_loser_that_no_admin_has_entered() {
+    story(async |world| {
+        world.add_people("olga@a bob@b finn@c").await;
+        let group = world.group("olga", "bob").await;
+        world.offline("finn").await;
+        world.change("olga", &group, "add", "finn").await;
+        world.pass_days(32).await;
+        world.cut("a", "b");
+        for name in ["olga", "bob"] {
+            world.move_group(name, &group).await;
+        }
+        world.wait(30).await;
+        world.offline("olga").await;
+        world.restore_links();
+        world.wait(300).await;
+        for name in ["olga", "finn"] {
+            world.online(name).await;
+        }
+        world.accept_all("finn").await;
+        world.wait(120).await;
+        world.until("finn has one chat", async || world["finn"].only_group().await.is_some()).await;
+        world.all_hear_each_other("olga bob finn", &group).await;
+    });
+}
+
+#[test]
+fn a_newcomer_whose_first_invitation_is_lost_gets_what_was_written_in_the_successor() {
+    story(async |world| {
+        world.add_people("olga@a bob@a finn@c").await;
+        let group = world.group("olga", "bob").await;
+        world.offline("finn").await;
+        world.say("olga", &Conversation::Room(group), "before Finn").await;
+        world.relay("c").back_up().await;
+        world.change("olga", &group, "add", "finn").await;
+        world.relay("c").kill().await;
+        world.move_group("olga", &group).await;
+        world.wait(30).await;
+        world.say("olga", &Conversation::Room(group), "for Finn too").await;
+        world.wait(30).await;
+        world.relay("c").restore().await;
+        world.online("finn").await;
+        world.joins("finn", &group).await;
+        world.gets("finn", &Conversation::Room(world["finn"].id_of(&group).await), "for Finn too").await;
+        world.never_gets("finn", "before Finn").await;
+    });
+}

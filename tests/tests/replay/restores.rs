@@ -591,3 +591,85 @@ fn new_devices_on_both_sides_learn_of_a_lost_removal_and_one_answer_brings_all_d
         world.until("mal2 is back", async || is(RoomState::Active).await).await;
     });
 }
+
+/// The hub loses the addition of Finn, who is the only member at his relay. Ada has made it, and is offline.
+async fn forget_finns_relay(world: &mut World) -> RoomId {
+    world.add_people("ada@a ben@a gus@a finn@b").await;
+    let group = world.group("ada", "ben").await;
+    world.change("ada", &group, "admin", "ben").await;
+    world.offline("ben").await;
+    world.relay("a").back_up().await;
+    world.change("ada", &group, "add", "finn").await;
+    world.joins("finn", &group).await;
+    world.wait(60).await;
+    world.offline("ada").await;
+    world.cut("a", "b");
+    world.relay("a").restore().await;
+    world.online("ben").await;
+    group
+}
+
+#[test]
+fn a_hub_gets_its_commits_back_from_a_relay_that_it_has_forgotten() {
+    story(async |world| {
+        let chat = Conversation::Room(forget_finns_relay(world).await);
+        world.restore_links();
+        world.say("finn", &chat, "anybody there?").await;
+        world.gets("ben", &chat, "anybody there?").await;
+    });
+}
+
+#[test]
+fn an_author_is_told_if_the_hub_cannot_get_the_epoch_of_a_text_back() {
+    story(async |world| {
+        let (group, text) = (forget_finns_relay(world).await, "anybody there?");
+        let chat = Conversation::Room(group);
+        world.change("ben", &group, "ban", "gus").await;
+        world.wait(60).await;
+        world.restore_links();
+        world.say("finn", &chat, text).await;
+        let is_told =
+            async || world["finn"].find(&chat, text).await.is_some_and(|sent| sent.reason.is_some());
+        world.until("finn is told", is_told).await;
+        world.online("ada").await;
+        world.gets("ada", &chat, text).await;
+        world.all_hear_each_other("ada ben finn", &group).await;
+    });
+}
+
+#[test]
+fn a_member_with_two_devices_gets_back_into_a_group_that_their_relay_has_forgotten() {
+    story(async |world| {
+        world.add_people("ada@a ben@b").await;
+        world.recover("phone", "ben", OldDevices::Keep).await;
+        world.relay("b").back_up().await;
+        let group = world.group("ada", "ben").await;
+        world.joins("phone", &group).await;
+        world.relay("b").restore().await;
+        world.all_hear_each_other("ada ben phone", &group).await;
+        world.wait(60).await;
+        for name in ["ben", "phone"] {
+            let lines = world[name].history(&Conversation::Room(group)).await;
+            assert!(lines.iter().all(|line| line.state != MessageState::Undecryptable));
+        }
+    });
+}
+
+#[test]
+fn a_restore_does_not_change_the_reason_of_a_group_that_the_user_has_left() {
+    story(async |world| {
+        world.add_people("olga@a bob@b carl@b").await;
+        let group = world.group("olga", "bob carl").await;
+        world.relay("a").back_up().await;
+        world.change("olga", &group, "transfer", "bob").await;
+        world["olga"].client.leave(&group).await.expect("she is a member");
+        world.wait(60).await;
+        let reason =
+            async |world: &World| world["olga"].client.rooms().await.expect("the rooms")[0].reason.clone();
+        let before = reason(world).await;
+        world.relay("a").restore().await;
+        world.all_hear_each_other("bob carl", &group).await;
+        world.wait(120).await;
+        assert_eq!(reason(world).await, before);
+    });
+}

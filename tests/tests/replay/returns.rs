@@ -259,3 +259,49 @@ fn somebody_who_has_returned_to_an_owners_successor_stays_out_after_the_next_rem
         assert_eq!(world["cara"].state(&group).await, Some(RoomState::Removed));
     });
 }
+
+#[test]
+fn a_device_that_a_plain_member_brings_into_the_successor_gets_the_new_name() {
+    story(async |world| {
+        world.add_people("olga@a bob@b").await;
+        let group = world.group("olga", "bob").await;
+        world.recover("laptop", "bob", OldDevices::Keep).await;
+        world.offline("laptop").await;
+        world.pass_days(100).await;
+        world.move_group("olga", &group).await;
+        world.wait(30).await;
+        world.rename("olga", &group, "New").await.expect("she is the owner");
+        world.change("olga", &group, "remove", "bob").await;
+        world.change("olga", &group, "add", "bob").await;
+        world.joins("bob", &group).await;
+        world.wait(30).await;
+        world.online("laptop").await;
+        let has_name = async || {
+            world.accept_all("laptop").await;
+            world["laptop"].client.room_profile(&group).await.is_ok_and(|profile| profile.name == "New")
+        };
+        world.until("the laptop has the name", has_name).await;
+    });
+}
+
+#[test]
+fn somebody_who_accepts_their_addition_after_a_move_follows_without_a_second_question() {
+    story(async |world| {
+        world.add_people("olga@a bob@b eve@c").await;
+        let group = world.group("olga", "bob eve").await;
+        world.change("olga", &group, "admin", "bob").await;
+        world.change("olga", &group, "remove", "eve").await;
+        world.change("bob", &group, "add", "eve").await;
+        world.move_group("olga", &group).await;
+        world.wait(60).await;
+        assert_eq!(world["eve"].client.requests().await.expect("the requests").len(), 2);
+        world["eve"].client.accept(&world["bob"].alias().await).await.expect("he has invited her");
+        world.wait(30).await;
+        assert_eq!(world["eve"].client.requests().await.expect("the requests").len(), 0);
+        world.all_hear_each_other("olga bob eve", &group).await;
+        assert_eq!(
+            world["eve"].count_lines(&Conversation::Room(group), "olga@a.localhost added you").await,
+            1
+        );
+    });
+}

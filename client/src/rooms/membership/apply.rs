@@ -199,7 +199,7 @@ pub(crate) async fn decide_without_commit(
 }
 
 /// Adds the line for a decision that no commit has shown.
-pub(super) async fn show(
+pub(crate) async fn show(
     tx: &mut ClientTx<'_>,
     room: &RoomRow,
     membership: &Membership,
@@ -238,18 +238,23 @@ pub(crate) async fn enforce(tx: &mut ClientTx<'_>, room: &RoomRow) -> Result<(),
                 .await?;
                 tx.work = true;
             }
-        } else if is_news && room.is_current() && !is_about_to_follow(tx, current).await? {
+        } else if is_news && room.is_current() && unjudged_successors(tx, current).await?.is_empty() {
             room_events::put_notice(tx, current, ChatNotice::RemovedIsBack { account }).await?;
         }
     }
     Ok(())
 }
 
-/// Checks whether an invitation to a successor of a room waits to be judged.
-async fn is_about_to_follow(tx: &mut ClientTx<'_>, room: &RoomId) -> Result<bool, VaultError> {
-    let invitations = requests::to_successors(tx.vault.db()?).await?;
-    Ok(invitations.iter().any(|request| request.continues == Some(*room))
-        && requests::offers(tx.vault.db()?, room).await?.is_empty())
+/// Returns the successors of a room whose invitations wait to be judged, unless the user is being asked about one.
+pub(super) async fn unjudged_successors(
+    tx: &mut ClientTx<'_>,
+    room: &RoomId,
+) -> Result<Vec<RoomId>, VaultError> {
+    if !requests::offers(tx.vault.db()?, room).await?.is_empty() {
+        return Ok(Vec::new());
+    }
+    let invitations = requests::to_successors(tx.vault.db()?).await?.into_iter();
+    Ok(invitations.filter(|request| request.continues == Some(*room)).map(|request| request.room).collect())
 }
 
 /// Awaits a member of `room`, unless they are in the current room or awaited already.

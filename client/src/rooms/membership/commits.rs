@@ -61,7 +61,11 @@ pub(crate) async fn take(
     {
         let has_left = commit.change.left.contains(&leaf.leaf);
         let state = if has_left { MembershipState::Left } else { MembershipState::Removed };
-        learn(tx, room, commit, &leaf.account, state).await?;
+        let was_out = memberships::is_out(tx.vault.db()?, &room.chat, &leaf.account).await?;
+        if learn(tx, room, commit, &leaf.account, state).await? && !was_out {
+            let ended = commit.time.min(tx.time());
+            memberships::set_ended(tx.vault.db()?, &room.chat, &leaf.account, ended).await?;
+        }
         let known = memberships::of(tx.vault.db()?, &room.chat, &leaf.account).await?;
         // The account's chain, which names all its devices, may not have been fetched yet.
         for removed in
@@ -70,6 +74,7 @@ pub(crate) async fn take(
             sent_counts::remove_device(tx.vault.db()?, Some(&room.room), &removed.device).await?;
         }
         if room.is_current() && known.is_out() {
+            memberships::set_lacks_line(tx.vault.db()?, &room.chat, &leaf.account, false).await?;
             apply::end_rights(tx, room, &known.membership).await?;
         } else if room.is_current() {
             // The committer has missed a later addition.
@@ -149,7 +154,8 @@ async fn learn(
         );
         return Ok(room.is_current() && apply::learn(tx, room, &left, Some(account)).await?);
     }
-    if memberships::of(db, &room.chat, by).await?.is_back {
+    let committer = memberships::of(db, &room.chat, by).await?;
+    if committer.is_back && !committer.has_ended_after(commit.time) {
         // A removed person decides nothing, and a stranger whom they bring along goes with them.
         let is_stranger =
             adds && room.is_current() && awaited_members::find(db, &room.chat, account).await?.is_none();

@@ -6,7 +6,7 @@ use posthouse_spec::card::{Card, Removal};
 use posthouse_spec::content::Unread;
 use posthouse_spec::limits::RETENTION_MS;
 use posthouse_spec::room::{Membership, MembershipState, Role, RoomContext};
-use posthouse_spec::{AccountId, Millis, RoomId};
+use posthouse_spec::{AccountId, Domain, Millis, RoomId};
 
 use super::{arrivals, rules};
 use crate::error::ClientError;
@@ -64,6 +64,27 @@ pub(crate) async fn send_card(
         Some(time) => queue_card(tx, &room.room, account, *account, as_of.unwrap_or(time)).await,
         None => Ok(()),
     }
+}
+
+/// Handles a message of an epoch that this device has not reached. In a former room it fetches no commits, so it can neither read who
+/// has written there, nor be read.
+pub(crate) async fn tell_possible_authors(
+    tx: &mut ClientTx<'_>,
+    room: &RoomRow,
+    origin: &Domain,
+) -> Result<(), ClientError> {
+    if !room.is_current() {
+        for known in memberships::violated(tx.vault.db()?, &room.chat, &room.room).await? {
+            let account = &known.membership.account;
+            if members::find(tx.vault.db()?, &room.room, account)
+                .await?
+                .is_some_and(|member| member.home == *origin)
+            {
+                send_card(tx, room, account, None).await?;
+            }
+        }
+    }
+    Ok(())
 }
 
 /// Returns when somebody was removed, if this account's word for that counts.

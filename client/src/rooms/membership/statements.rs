@@ -1,5 +1,6 @@
 //! What members tell each other about the decisions that commits of the current room may not have shown them.
 
+use posthouse_crypto::room::Observer;
 use posthouse_spec::cbor::List;
 use posthouse_spec::content::Unread;
 use posthouse_spec::limits::{MAX_MEMBERSHIPS, MAX_UNREAD};
@@ -14,6 +15,7 @@ use crate::rooms::{lineage, owners, rights, team_rule};
 use crate::vault::db::sql::SqliteConnection;
 use crate::vault::delivery::sent_counts::{self, Marker};
 use crate::vault::messages::order::EventTime;
+use crate::vault::people::requests;
 use crate::vault::rooms::room::RoomRow;
 use crate::vault::rooms::{
     awaited_members, changes, claimed_ancestors, contexts, members, memberships, room, successors,
@@ -104,11 +106,12 @@ async fn tell(tx: &mut ClientTx<'_>, room: &RoomRow, stated: &[Membership]) -> R
     Ok(())
 }
 
-/// Processes what an active device of the member `by` has said about members, at `time`.
+/// Processes what an active device of the member `by` has said about members at `time`, and the relay has `received` since.
 pub(crate) async fn take(
     tx: &mut ClientTx<'_>,
     room: &RoomRow,
     (by, time): (AccountId, Millis),
+    received: Millis,
     said: &Unread,
 ) -> Result<(), ClientError> {
     if !memberships::belongs(tx.vault.db()?, room, &by).await? {
@@ -152,7 +155,7 @@ pub(crate) async fn take(
             }
         } else if rules::may_decide(context, &by, stated) {
             // If they are in the current room and the statement is not, the commit there has the line.
-            let has_line =
+            let mut has_line =
                 if is_present { room.is_current() } else { memberships::belongs(db, room, account).await? };
             let membership = rules::believed(stated, &known.membership, time);
             if !is_present
@@ -164,7 +167,16 @@ pub(crate) async fn take(
                 // An undated membership replaces nothing, but a newcomer has not known of this member.
                 memberships::put(tx.vault.db()?, &room.chat, &membership, Some(&by)).await?;
             }
-            if apply::learn(tx, room, &membership, Some(&by)).await? && differs && has_line {
+            if !apply::learn(tx, room, &membership, Some(&by)).await? {
+                continue;
+            }
+            if differs && !known.is_out() {
+                has_line &= !is_present || !is_in_next_room(tx, room, account).await?;
+                let db = tx.vault.db()?;
+                memberships::set_ended(db, &room.chat, account, received).await?;
+                memberships::set_lacks_line(db, &room.chat, account, is_present && !has_line).await?;
+            }
+            if differs && has_line {
                 let is_author = said.memberships.is_none() || said.removed == Some(*account);
                 apply::show(tx, room, &membership, is_author.then_some(by)).await?;
             }
@@ -174,6 +186,24 @@ pub(crate) async fn take(
         tell(tx, room, &later).await?;
     }
     apply::enforce(tx, room).await
+}
+
+/// Checks whether an account has a leaf in a successor that this device is about to join. The commit that removes it there has the
+/// line, after what the person has done until then.
+async fn is_in_next_room(
+    tx: &mut ClientTx<'_>,
+    room: &RoomRow,
+    account: &AccountId,
+) -> Result<bool, VaultError> {
+    for next in apply::unjudged_successors(tx, &room.current).await? {
+        if let Some(welcome) = requests::welcome(tx.vault.db()?, &next).await?
+            && let Ok(next) = Observer::from_group_info(&welcome.group_info)
+            && next.members().iter().any(|leaf| leaf.member.account == *account)
+        {
+            return Ok(true);
+        }
+    }
+    Ok(false)
 }
 
 /// Processes an admin's word that a person has removed some people, so that no team may bring them back.

@@ -171,6 +171,18 @@ pub(crate) async fn is_silent_at(
              AND NOT EXISTS (SELECT 1 FROM receipts WHERE room = ?1 AND account = ?2)").bind(room.as_bytes().as_slice()).bind(account.as_bytes().as_slice()).bind(relay.as_str()).fetch_one(db).await?)
 }
 
+/// Checks whether a message of an account is stored under a room's id. A member who follows a move sends one at once.
+pub(crate) async fn has_written(
+    db: &mut SqliteConnection,
+    room: &RoomId,
+    account: &AccountId,
+) -> Result<bool, VaultError> {
+    let query = sql::query_scalar(
+        "SELECT EXISTS (SELECT 1 FROM messages WHERE room = ? AND account = ? AND id IS NOT NULL)",
+    );
+    Ok(query.bind(room.as_bytes().as_slice()).bind(account.as_bytes().as_slice()).fetch_one(db).await?)
+}
+
 /// Deletes a member.
 pub(crate) async fn remove(
     db: &mut SqliteConnection,

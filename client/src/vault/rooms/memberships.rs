@@ -23,12 +23,22 @@ pub(crate) struct MembershipRow {
     pub(crate) is_back: bool,
     /// Whether the founder of the current room may still take a removed account for a member.
     pub(crate) may_return: bool,
+    /// Whether the chat has no line yet for an account that is out.
+    pub(crate) lacks_line: bool,
+    /// Since when the account is out. A removal may wait for a connection, and a ban that follows it does not change this time.
+    ended: Millis,
 }
 
 impl MembershipRow {
     /// Checks whether the account was removed or has left.
     pub(crate) fn is_out(&self) -> bool {
         self.membership.state != MembershipState::Added
+    }
+
+    /// Checks whether the account is out, but was not at `time`. The rooms of a group have no common order, so a device can learn of a
+    /// removal in one room before it reads what the person had done in another.
+    pub(crate) fn has_ended_after(&self, time: Millis) -> bool {
+        self.is_out() && time < self.ended
     }
 }
 
@@ -41,6 +51,8 @@ fn read(row: &SqliteRow) -> Result<MembershipRow, VaultError> {
         source: optional_id(row, "source", AccountId::from_slice)?,
         is_back: optional_id(row, "back", RoomId::from_slice)?.is_some(),
         may_return: number(row, "may_return")? == 1,
+        lacks_line: number(row, "lacks_line")? == 1,
+        ended: Millis(number(row, "ended")?),
     })
 }
 
@@ -53,7 +65,14 @@ pub(crate) async fn of(
     let query = sql::query("SELECT * FROM memberships WHERE chat = ? AND account = ?");
     let query = query.bind(chat.as_bytes().as_slice()).bind(account.as_bytes().as_slice());
     let membership = Membership { account: *account, state: MembershipState::Added, time: Millis(0) };
-    let unknown = MembershipRow { membership, source: None, is_back: false, may_return: false };
+    let unknown = MembershipRow {
+        membership,
+        source: None,
+        is_back: false,
+        may_return: false,
+        lacks_line: false,
+        ended: Millis(0),
+    };
     query.fetch_optional(db).await?.as_ref().map_or(Ok(unknown), read)
 }
 
@@ -94,8 +113,9 @@ pub(crate) async fn put(
     source: Option<&AccountId>,
 ) -> Result<(), VaultError> {
     sql::query(
-        "INSERT INTO memberships (chat, account, state, time, source) VALUES (?1, ?2, ?3, ?4, ?5)
-         ON CONFLICT DO UPDATE SET state = ?3, time = ?4, source = ?5, may_return = may_return AND ?3 <> 1",
+        "INSERT INTO memberships (chat, account, state, time, source, ended) VALUES (?1, ?2, ?3, ?4, ?5, ?4)
+         ON CONFLICT DO UPDATE SET state = ?3, time = ?4, source = ?5, may_return = may_return AND ?3 <> 1,
+             ended = iif(state = 1, ?4, ended), lacks_line = lacks_line AND ?3 <> 1",
     )
     .bind(chat.as_bytes().as_slice())
     .bind(membership.account.as_bytes().as_slice())
@@ -104,6 +124,38 @@ pub(crate) async fn put(
     .bind(source.map(|source| source.as_bytes().as_slice()))
     .execute(db)
     .await?;
+    Ok(())
+}
+
+/// Records when a relay got the commit or statement by which an account is out.
+pub(crate) async fn set_ended(
+    db: &mut SqliteConnection,
+    chat: &RoomId,
+    account: &AccountId,
+    time: Millis,
+) -> Result<(), VaultError> {
+    sql::query("UPDATE memberships SET ended = ? WHERE chat = ? AND account = ?")
+        .bind(int(time.0))
+        .bind(chat.as_bytes().as_slice())
+        .bind(account.as_bytes().as_slice())
+        .execute(db)
+        .await?;
+    Ok(())
+}
+
+/// Sets [`MembershipRow::lacks_line`].
+pub(crate) async fn set_lacks_line(
+    db: &mut SqliteConnection,
+    chat: &RoomId,
+    account: &AccountId,
+    lacks_line: bool,
+) -> Result<(), VaultError> {
+    sql::query("UPDATE memberships SET lacks_line = ? WHERE chat = ? AND account = ?")
+        .bind(lacks_line)
+        .bind(chat.as_bytes().as_slice())
+        .bind(account.as_bytes().as_slice())
+        .execute(db)
+        .await?;
     Ok(())
 }
 
@@ -125,7 +177,7 @@ pub(crate) async fn set_may_return(
 
 /// Corrects the decisions that this device has dated while its clock was far ahead. They would outweigh all later ones.
 pub(crate) async fn clamp(db: &mut SqliteConnection, now: Millis) -> Result<(), VaultError> {
-    let query = sql::query("UPDATE memberships SET time = ? WHERE time > ?");
+    let query = sql::query("UPDATE memberships SET time = ?1, ended = min(ended, ?1) WHERE time > ?2");
     query.bind(int(now.0)).bind(int(now.after(2 * MAX_HUB_AHEAD_MS).0)).execute(db).await?;
     Ok(())
 }

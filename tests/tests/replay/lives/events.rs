@@ -24,7 +24,7 @@ const WITH_BACKUP: [&str; 2] = ["olga", "dave"];
 enum Kind {
     /// Members are removed and added more often, and the group moves more often.
     Restless,
-    /// Bob has a second device, which stays off until the end.
+    /// Bob has a second device, which stays off until the end. Adam may add the newcomer Nina, and then be removed.
     UnusedDevice,
     /// The group follows a team. Finn joins and leaves the team, and may be deleted.
     Team,
@@ -62,6 +62,7 @@ impl Life {
         match Kind::of(world.seed) {
             Kind::Restless => {}
             Kind::UnusedDevice => {
+                world.add_people("nina@c").await;
                 world.recover("laptop", "bob", OldDevices::Keep).await;
                 world.offline("laptop").await;
             }
@@ -100,6 +101,8 @@ impl Life {
             Kind::UnusedDevice => {
                 world.reopen("laptop").await;
                 world.offline("laptop").await;
+                world.reopen("nina").await;
+                record.people.push("nina");
             }
             Kind::Team => {
                 world.reopen("finn").await;
@@ -192,6 +195,9 @@ impl Life {
             105.. if world.relays[relay].answers() && self.kind == Kind::MovingAccounts => {
                 self.move_account(world, who, relay).await
             }
+            100.. if self.kind == Kind::UnusedDevice && !self.suspended.contains("olga") => {
+                self.replace_admin(world).await
+            }
             100..110 if self.kind == Kind::Restless => self.decide(world).await,
             110.. if self.kind == Kind::Restless && !self.suspended.contains("olga") => {
                 self.move_group(world, who).await
@@ -254,6 +260,7 @@ impl Life {
     async fn decide(&mut self, world: &World) {
         let (by, whom) = self.choose(&[("olga", "bob"), ("adam", "cara"), ("adam", "dave")]);
         let decision = match self.record.last_decision(whom) {
+            _ if self.record.role(by).is_none() => return,
             Some(Decision::Ban) => return,
             Some(Decision::Remove) => Decision::Add,
             _ if by == "olga" => self.choose(&[Decision::Remove, Decision::Promote, Decision::Demote]),
@@ -262,6 +269,37 @@ impl Life {
         if world.try_change(by, &self.record.group, decision.name(), whom).await.is_ok() {
             self.record.decisions.push((whom, decision));
         }
+    }
+
+    /// First Adam moves the group and adds Nina, and later Olga removes him. She waits until she has seen all his decisions, because those
+    /// that she has missed would lapse with his role.
+    async fn replace_admin(&mut self, world: &World) {
+        let group = self.record.group;
+        let (by, whom, decision) = if self.record.role("nina").is_none() {
+            self.move_group(world, "adam").await;
+            world.wait(5).await;
+            ("adam", "nina", Decision::Add)
+        } else if self.record.role("adam").is_some() && self.is_olga_up_to_date(world).await {
+            ("olga", "adam", Decision::Remove)
+        } else {
+            return world.accept_all("nina").await;
+        };
+        if world.try_change(by, &group, decision.name(), whom).await.is_ok() {
+            self.record.decisions.push((whom, decision));
+        }
+    }
+
+    async fn is_olga_up_to_date(&self, world: &World) -> bool {
+        let (record, group) = (&self.record, &self.record.group);
+        let shown = world["olga"].members(group).await;
+        record.people.iter().all(|name| shown.get(&world[*name].account).copied() == record.role(name))
+            && self.is_idle(world, "adam").await
+    }
+
+    /// Checks whether none of a person's changes to the group waits.
+    async fn is_idle(&self, world: &World, who: &str) -> bool {
+        let changes = world[who].client.changes(&self.record.group).await.unwrap_or_default();
+        changes.iter().all(|change| matches!(change.state, ChangeState::Done | ChangeState::Refused))
     }
 
     async fn suspend_or_restore(&mut self, world: &mut World) {
@@ -297,9 +335,7 @@ impl Life {
             return;
         }
         // A change that still waits would be lost with the device.
-        let changes = world[who].client.changes(&self.record.group).await.unwrap_or_default();
-        let is_idle =
-            changes.iter().all(|change| matches!(change.state, ChangeState::Done | ChangeState::Refused));
+        let is_idle = self.is_idle(world, who).await;
         let has_backup = WITH_BACKUP.contains(&who);
         let moved = if has_backup && is_idle && self.rng.random() {
             self.record.written.iter_mut().for_each(|written| {

@@ -104,7 +104,8 @@ impl Record {
     pub(super) fn role(&self, name: &str) -> Option<Role> {
         match (name, self.last_decision(name)) {
             ("olga", _) => Some(Role::Owner),
-            ("adam", _) | (_, Some(Decision::Promote)) => Some(Role::Admin),
+            ("nina", None) => None,
+            ("adam", None) | (_, Some(Decision::Promote)) => Some(Role::Admin),
             (_, last) => last.is_none_or(|last| !last.ends_membership()).then_some(Role::Member),
         }
     }
