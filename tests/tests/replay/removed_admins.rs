@@ -40,7 +40,8 @@ async fn bob_keeps_the_changes(world: &World, group: RoomId, role: &str) {
     let lines = world["bob"].history(&chat).await;
     let place =
         |text| lines.iter().position(|line| line.text.as_ref().is_some_and(|line| line.contains(text)));
-    assert!(place("mal@b.localhost moved").expect("the move") < place("added nina").expect("the addition"));
+    // A device that goes straight to a later successor has no line for this move.
+    assert!(place("mal@b.localhost moved") < place("welcome, Nina"));
 }
 
 async fn remove_while_bob_is_offline(world: &mut World, role: &str, moves_back: bool) {
