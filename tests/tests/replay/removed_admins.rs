@@ -126,21 +126,26 @@ fn a_member_who_is_cut_off_from_the_hub_keeps_the_changes() {
     });
 }
 
+/// Bob's move brings Mal back, who adds Nina while Olga is offline.
+async fn add_nina_after_a_missed_removal(world: &mut World, group: RoomId) {
+    world.cut("a", "b");
+    world.cut("a", "c");
+    world.change("olga", &group, "remove", "mal").await;
+    world.offline("olga").await;
+    world.move_group("bob", &group).await;
+    world.wait(60).await;
+    world.restore_links();
+    world.wait(300).await;
+    world.change("mal", &group, "add", "nina").await;
+    world.joins("nina", &group).await;
+}
+
 #[test]
 fn a_stranger_whom_an_admin_adds_after_their_removal_goes_with_them() {
     story(async |world| {
         let group = group_with_admin(world).await;
         world.change("olga", &group, "admin", "bob").await;
-        world.cut("a", "b");
-        world.cut("a", "c");
-        world.change("olga", &group, "remove", "mal").await;
-        world.offline("olga").await;
-        world.move_group("bob", &group).await;
-        world.wait(60).await;
-        world.restore_links();
-        world.wait(300).await;
-        world.change("mal", &group, "add", "nina").await;
-        world.joins("nina", &group).await;
+        add_nina_after_a_missed_removal(world, group).await;
         world.online("olga").await;
         world.all_see("olga bob cara", &group, "olga:owner bob:admin cara:member").await;
         for text in world.all_hear_each_other("olga bob cara", &group).await {
@@ -156,16 +161,7 @@ fn a_later_ban_does_not_make_the_stranger_count() {
         world.change("olga", &group, "admin", "bob").await;
         world.move_group("olga", &group).await;
         world.wait(30).await;
-        world.cut("a", "b");
-        world.cut("a", "c");
-        world.change("olga", &group, "remove", "mal").await;
-        world.offline("olga").await;
-        world.move_group("bob", &group).await;
-        world.wait(60).await;
-        world.restore_links();
-        world.wait(300).await;
-        world.change("mal", &group, "add", "nina").await;
-        world.joins("nina", &group).await;
+        add_nina_after_a_missed_removal(world, group).await;
         world.change("olga", &group, "ban", "mal").await;
         world.online("olga").await;
         world.all_see("olga bob cara", &group, "olga:owner bob:admin cara:member").await;
