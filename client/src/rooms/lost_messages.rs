@@ -110,16 +110,17 @@ async fn silent_members(
     room: &RoomRow,
     relay: &Domain,
 ) -> Result<Vec<AccountId>, ClientError> {
-    let has_entered = tx.vault.room(&room.room).is_ok_and(|(state, _)| {
-        state.members().iter().any(|leaf| leaf.member.home == *relay && state.has_acted(leaf.member.leaf))
-    });
-    let silent = if has_entered { Vec::new() } else { members_at(tx, room, relay).await? };
+    let silent = members_at(tx, room, relay).await?;
     for account in &silent {
         if members::has_written(tx.vault.db()?, &room.room, account).await? {
             return Ok(Vec::new());
         }
     }
-    Ok(silent)
+    let has_entered = !silent.is_empty()
+        && tx.vault.room(&room.room).is_ok_and(|(state, _)| {
+            state.members().iter().any(|leaf| leaf.member.home == *relay && state.has_acted(leaf.member.leaf))
+        });
+    Ok(if has_entered { Vec::new() } else { silent })
 }
 
 /// Handles a relay's notice that a message was not delivered.
