@@ -13,7 +13,7 @@ use posthouse_spec::room::{LeaveClaim, MembershipState, Role};
 use posthouse_spec::{AccountId, Millis, PublicKey, RoomId, Signed};
 
 use super::client_tx::ClientTx;
-use super::{closed, membership, moved_accounts};
+use super::{closed, devices, membership, moved_accounts};
 use crate::error::ClientError;
 use crate::model::room_summary::RoomState;
 use crate::vault::delivery::outbox;
@@ -127,7 +127,7 @@ pub(crate) async fn answer_invitation(
     previous: &RoomId,
     request: &RequestRow,
 ) -> Result<(), ClientError> {
-    if room::by_id(tx.vault.db()?, previous).await?.is_some_and(|room| room.state == RoomState::Left)
+    if room::current(tx.vault.db()?, previous).await?.is_some_and(|room| room.state == RoomState::Left)
         && let Some(welcome) = requests::welcome(tx.vault.db()?, &request.room).await?
         && let Ok(room) = Observer::from_group_info(&welcome.group_info)
         && let Some(inviter) = tx.account_of(&request.account).await?
@@ -145,18 +145,33 @@ pub(crate) async fn answer_invitation(
     Ok(())
 }
 
-/// Processes such an answer like any leave claim, unless somebody has added or removed the person since the leave.
+/// Processes a leave claim in a card. The answer to an invitation does not count if somebody has added or removed the person since the leave.
 pub(super) async fn take_card(tx: &mut ClientTx<'_>, signed: &Signed<LeaveClaim>) -> Result<(), ClientError> {
     let Ok(LeaveClaim { room, account, leaves, home: None }) = signed.peek() else { return Ok(()) };
     let db = tx.vault.db()?;
-    let (Some(mut room), Some(succession)) =
-        (room::by_id(db, &room).await?, successors::find(db, &room).await?)
-    else {
-        return Ok(());
-    };
+    let Some(mut room) = room::by_id(db, &room).await?.filter(RoomRow::is_group) else { return Ok(()) };
+    let succession = successors::find(db, &room.room).await?;
     let (known, moved) =
         (memberships::of(db, &room.chat, &account).await?, room::created(db, &room.room).await?);
     let moved = tx.relay_time(moved);
+    let Ok((state, _)) = tx.vault.room(&room.room) else { return Ok(()) };
+    if state.check_leave(signed).is_err() {
+        return Ok(());
+    }
+    let signer = state.members().into_iter().find(|leaf| PublicKey::from(leaf.member.device) == signed.kid());
+    let Some(signer) = signer.map(|leaf| leaf.member) else { return Ok(()) };
+    let has_entered = state.has_acted(signer.leaf);
+    // Nobody removes a revoked device from a former room.
+    if !room.is_current() && !devices::is_active(tx, &account, &signer.device).await? {
+        return Ok(());
+    }
+    let Some(succession) = succession.filter(|_| !has_entered) else {
+        // The card has no date. In a former room, its leaf may be older than a later addition.
+        if room.is_current() {
+            take(tx, &mut room, &account, signed.clone(), known.membership.time).await?;
+        }
+        return Ok(());
+    };
     // Of several devices, the one that answers may not know that another one has joined again.
     let has_left = tx.vault.room(&succession.previous).is_ok_and(|(state, _)| {
         state.members().iter().any(|leaf| {
@@ -170,7 +185,7 @@ pub(super) async fn take_card(tx: &mut ClientTx<'_>, signed: &Signed<LeaveClaim>
         MembershipState::Added => has_left && room.first_epoch.0 == 0 && known.membership.time < moved,
         state => state == MembershipState::Left,
     };
-    if counts && tx.vault.room(&room.room).is_ok_and(|(state, _)| state.check_leave(signed).is_ok()) {
+    if counts {
         take(tx, &mut room, &account, signed.clone(), moved).await?;
     }
     Ok(())
@@ -198,9 +213,12 @@ pub(crate) async fn repeat(
     renew_leave_claim(tx, room).await.map(|()| true)
 }
 
+/// Returns the leave claim for a card, by which a device that has missed commits leaves: it can no longer write in the room.
+pub(crate) fn claim(tx: &mut ClientTx<'_>, room: &RoomId) -> Option<Signed<LeaveClaim>> {
+    tx.vault.room(room).ok()?.0.leave_claim(&tx.owner.device).ok()
+}
+
 /// Returns the keys of this account's leaves in a room that it has left, until a commit has removed them.
 fn unconfirmed_leaves(tx: &mut ClientTx<'_>, room: &RoomId) -> Vec<PublicKey> {
-    let claim =
-        tx.vault.room(room).ok().and_then(|(state, _)| state.leave_claim(&tx.owner.device).ok()?.peek().ok());
-    claim.map_or_else(Vec::new, |claim| claim.leaves.into_vec())
+    claim(tx, room).and_then(|claim| claim.peek().ok()).map_or_else(Vec::new, |claim| claim.leaves.into_vec())
 }

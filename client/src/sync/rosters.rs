@@ -184,17 +184,17 @@ async fn ask_members(
     let Some(CompareResponse { members, leaf_key: Some(key), .. }) = roster else { return Ok(()) };
     let leaves = List::new(Vec::from_iter(PublicKey::from_slice(&key.0))).unwrap_or_default();
     let mut tx = ClientTx::begin(context).await?;
-    let has_left = match room::by_id(tx.vault.db()?, room).await?.filter(|row| row.state == RoomState::Left) {
-        Some(row) => leaving::repeat(&mut tx, &row, &leaves).await? || epoch <= row.epoch.next(),
-        None => false,
+    let claim = match room::by_id(tx.vault.db()?, room).await?.filter(|row| row.state == RoomState::Left) {
+        Some(row) if leaving::repeat(&mut tx, &row, &leaves).await? => {
+            leaving::claim(&mut tx, room).filter(|_| epoch != row.epoch)
+        }
+        Some(row) if epoch <= row.epoch.next() => None,
+        _ => Some(renewal_claim(&context.owner, room, leaves)),
     };
     tx.commit().await?;
-    if has_left {
-        context.signals.connection.notify_one();
-        return Ok(());
-    }
-    let (own, card) =
-        (context.owner.account.id(), Card::Readmit(renewal_claim(&context.owner, room, leaves)));
+    context.signals.connection.notify_one();
+    let Some(card) = claim.map(Card::Readmit) else { return Ok(()) };
+    let own = context.owner.account.id();
     let others: Vec<_> =
         members.iter().filter(|member| member.account != own || members.len() == 1).collect();
     let skipped = usize::try_from(attempts).unwrap_or(0) * ASKED_AT_ONCE;

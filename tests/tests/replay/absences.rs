@@ -2,7 +2,7 @@
 
 use posthouse_client::{ContactStatus, Conversation, MessageState, OldDevices};
 
-use crate::bed::story;
+use crate::bed::{World, story};
 
 #[test]
 fn a_member_follows_a_move_whose_invitation_has_expired() {
@@ -271,4 +271,32 @@ fn a_device_that_was_away_learns_whom_its_user_has_blocked() {
         };
         world.until("the laptop knows of the block", is_blocked).await;
     });
+}
+
+async fn leave_after_commits_have_expired(world: &mut World, has_moved: bool) {
+    world.add_people("olga@a bob@b cara@b").await;
+    let group = world.group("olga", "bob cara").await;
+    if has_moved {
+        world.move_group("olga", &group).await;
+        world.wait(60).await;
+    }
+    world.offline("cara").await;
+    world.change("olga", &group, "admin", "bob").await;
+    world.pass_days(64).await;
+    world["cara"].client.leave(&group).await.expect("she is a member");
+    world.online("cara").await;
+    world.all_see("olga bob", &group, "olga:owner bob:admin").await;
+    world.change("olga", &group, "add", "cara").await;
+    world.joins("cara", &group).await;
+    world.all_hear_each_other("olga bob cara", &group).await;
+}
+
+#[test]
+fn somebody_whose_commits_have_expired_can_leave() {
+    story(async |world| leave_after_commits_have_expired(world, false).await);
+}
+
+#[test]
+fn somebody_whose_commits_have_expired_can_leave_a_successor() {
+    story(async |world| leave_after_commits_have_expired(world, true).await);
 }
