@@ -3272,6 +3272,25 @@ export type ChatNotice =
       /** Number of the others. */
       others: number;
     }
+  /**
+   * A member has seen a removal that does not count for this device, and sends nothing until an admin removes or
+   * adds the person.
+   */
+  | {
+      notice: 'removal-disputed';
+      /** The person. */
+      account: AccountId;
+      /** The first member who has said so. */
+      witness: Alias;
+    }
+  /** People who were members before this account have been invited to the group's new hub. */
+  | {
+      notice: 'arrived';
+      /** One of them. */
+      account: AccountId;
+      /** Number of the others. */
+      others: number;
+    }
   /** A notice of a newer version. */
   | {
       notice: 'unknown';

@@ -216,6 +216,20 @@ pub enum ChatNotice {
         /// Number of the others.
         others: u64,
     },
+    /// A member has seen a removal that does not count for this device, and sends nothing until an admin removes or adds the person.
+    RemovalDisputed {
+        /// The person.
+        account: AccountId,
+        /// The first member who has said so.
+        witness: Alias,
+    },
+    /// People who were members before this account have been invited to the group's new hub.
+    Arrived {
+        /// One of them.
+        account: AccountId,
+        /// Number of the others.
+        others: u64,
+    },
     /// A notice of a newer version.
     #[serde(other)]
     Unknown,
@@ -244,6 +258,8 @@ impl ChatNotice {
             | Self::NeedsAdmin { account }
             | Self::NotFollowed { account }
             | Self::LeftOut { account }
+            | Self::RemovalDisputed { account, .. }
+            | Self::Arrived { account, .. }
             | Self::WrittenWithout { account, .. }
             | Self::Readmission { account, .. }
             | Self::Missing { account, .. }
@@ -293,6 +309,10 @@ impl ChatNotice {
                     with(others)
                 )
             }
+            Self::RemovalDisputed { witness, .. } => format!(
+                "{witness} saw {who} removed, and holds back messages; remove {who}, or add their address again to keep them"
+            ),
+            Self::Arrived { others, .. } => format!("in the group from before its move: {}", with(others)),
             Self::NotArrived { aliases } => not_arrived_line(aliases),
             Self::NeedsAdmin { .. } => {
                 format!("{who} has moved, and waits for an admin to add the new address")

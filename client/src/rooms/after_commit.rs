@@ -13,6 +13,7 @@ use posthouse_spec::{AccountId, ChainSeq, DeviceId, Domain, RoomId};
 use super::client_tx::ClientTx;
 use super::devices::Urgency;
 use super::membership::commits::Commit;
+use super::membership::old_news::OldNews;
 use super::owners;
 use super::snapshot::{RoomSnapshot, room_news};
 use super::{
@@ -111,6 +112,7 @@ pub(crate) async fn handle(
         // Nor is an acting owner who steps down.
         known.context = owners::as_decided(tx.vault.db()?, &room.room, known.context).await?;
     }
+    let old_news = OldNews::of(tx, room, (&known.accounts, &after.accounts), time).await?;
     let is_forged = is_by_foreign_device(tx, &room.room, change).await?;
     Box::pin(follow_members(tx, room, &before, &after, change, time)).await?;
     if !room.is_current() {
@@ -132,7 +134,9 @@ pub(crate) async fn handle(
         let is_repeated = known.accounts == after.accounts
             && rights::commits::is_for_others(tx, room, &by, (&before.context, &after.context)).await?;
         let by = Some(by).filter(|_| !is_back && !is_forged && !is_repeated);
-        for told in room_news(by, &known, &after, &left(change)) {
+        let shown =
+            RoomSnapshot { accounts: old_news.show(tx, room, &known.accounts).await?, ..known.clone() };
+        for told in room_news(by, &shown, &after, &left(change)) {
             let by = match &told {
                 // A member leaves by their own action. The committer only carries it out.
                 RoomEvent::Left { accounts } => accounts.first().copied(),
@@ -154,9 +158,10 @@ pub(crate) async fn handle(
     });
     if brings_member
         && room.chat != room.room
-        && after.context.role(&tx.owner.account.id()) > after.context.role(&by)
+        && after.context.role(&tx.owner.account.id()) > after.context.role(&by).min(Role::Admin)
+        && by != tx.owner.account.id()
     {
-        // The member may not have followed yet, and may know too little to trust the committer.
+        // The member may not have followed yet, and may know too little to trust the committer, even one who is an owner by now.
         leaf_renewal::schedule(tx, &room.room, 0).await?;
         tx.work = true;
     }

@@ -28,7 +28,7 @@ use crate::vault::people::contacts::Relationship;
 use crate::vault::people::suspensions;
 use crate::vault::people::{contacts, wanted_chains};
 use crate::vault::rooms::room::RoomRow;
-use crate::vault::rooms::{contexts, expected_arrivals, room};
+use crate::vault::rooms::{expected_arrivals, room};
 
 /// Opened messages of one room that wait for a chain, items.
 const MAX_UNATTRIBUTED: u64 = 1_000;
@@ -37,6 +37,8 @@ const MAX_UNATTRIBUTED: u64 = 1_000;
 const UNLISTED: &str = "a message of a device that is not on its account's list; who wrote it is not known";
 /// What is said of a message that a device sent after its revocation.
 const REVOKED: &str = "a message of a device that its account has revoked; who wrote it is not known";
+/// What is said of a message in a moved group whose author may no longer write.
+const OVERTAKEN: &str = "a message that arrived after its author had lost the right to write here";
 
 /// Takes an opened message: at once where its sender is known, and else when they are.
 pub(crate) async fn take(
@@ -251,16 +253,7 @@ async fn store_in_chat(
         return Ok(());
     }
     let sender = &message.account;
-    // A role in a former room gives no right.
-    let at_the_time = match room.is_current() {
-        true => contexts::at(tx.vault.db()?, &room.room, message.epoch).await?,
-        false => None,
-    };
-    // A message that is sent again can be of an epoch that this device has skipped.
-    let context = match at_the_time {
-        None => contexts::newest(tx.vault.db()?, &room.current).await?,
-        context => context,
-    };
+    let context = former_rooms::context_for(tx, room, message).await?;
     if let Some(context) = &context
         && take_control(tx, room, context, message, &content).await?
     {
@@ -284,8 +277,10 @@ async fn store_in_chat(
     if let Some(context) = &context
         && room.kind != RoomKind::Direct
         && context.role(sender) < context.policy.write
-        && !former_rooms::was_permitted(tx, room, message).await?
     {
+        if former_rooms::may_be_overtaken(tx, room, message).await? {
+            return show_reason(tx, room, message, OVERTAKEN).await;
+        }
         // Relays let the clients of those who do not write talk to each other; people are not bothered with it.
         tx.note_control(message).await?;
         tracing::info!(room = %room.room, account = %sender, "ignored a message from a member without permission to write");

@@ -3,7 +3,8 @@
 
 use posthouse_spec::cbor::Cbor as _;
 use posthouse_spec::content::MimiContent;
-use posthouse_spec::room::Role;
+use posthouse_spec::limits::RETENTION_MS;
+use posthouse_spec::room::{Role, RoomContext};
 
 use super::client_tx::ClientTx;
 use super::membership::left_behind;
@@ -41,19 +42,48 @@ fn has_count(message: &Unattributed) -> bool {
         .is_ok_and(|content| content.extras().is_ok_and(|extras| extras.count.is_some()))
 }
 
-/// Checks whether an author has lost the right to write only after their message had arrived.
-pub(super) async fn was_permitted(
+/// Returns the roles and rules by which a message is judged.
+pub(super) async fn context_for(
+    tx: &mut ClientTx<'_>,
+    room: &RoomRow,
+    message: &Unattributed,
+) -> Result<Option<RoomContext>, ClientError> {
+    let (db, author) = (tx.vault.db()?, message.account);
+    let then = contexts::at(db, &room.room, message.epoch).await?;
+    if room.is_current() && then.is_some() {
+        return Ok(then);
+    }
+    let Some(mut context) = contexts::newest(db, &room.current).await? else { return Ok(None) };
+    // A message that is sent again can be of an epoch that this device has skipped.
+    let Some(then) = then else { return Ok(Some(context)) };
+    let then = owners::as_decided(db, &room.room, then).await?;
+    for former in [
+        Right::Role(author, then.role(&author)),
+        Right::Write(then.policy.write),
+        Right::Change(then.policy.change),
+    ] {
+        if decided_rights::find(db, &room.chat, former)
+            .await?
+            .is_some_and(|latest| message.received < latest.time && latest.right.is_stricter_than(former))
+        {
+            context = former.set_in(context);
+        }
+    }
+    Ok(Some(context))
+}
+
+/// Checks whether somebody who may not write could have written a message in good faith, on the other side of an outage.
+pub(super) async fn may_be_overtaken(
     tx: &mut ClientTx<'_>,
     room: &RoomRow,
     message: &Unattributed,
 ) -> Result<bool, ClientError> {
-    let db = tx.vault.db()?;
-    let Some(then) = contexts::at(db, &room.room, message.epoch).await? else { return Ok(false) };
-    let then = owners::as_decided(db, &room.room, then).await?;
-    let mut has_changed_since = false;
-    for subject in [Right::Role(message.account, Role::Member), Right::Write(then.policy.write)] {
-        let latest = decided_rights::find(db, &room.chat, subject).await?;
-        has_changed_since |= latest.is_some_and(|latest| message.received < latest.time);
+    let mut has_changed = false;
+    // A changed rule concerns all members, and must not let them fill the current room with lines.
+    let rule = (message.room != room.current).then_some(Right::Write(Role::Member));
+    for subject in rule.into_iter().chain([Right::Role(message.account, Role::Member)]) {
+        let latest = decided_rights::find(tx.vault.db()?, &room.chat, subject).await?;
+        has_changed |= latest.is_some_and(|latest| message.received < latest.time.after(RETENTION_MS));
     }
-    Ok(has_changed_since && then.role(&message.account) >= then.policy.write)
+    Ok(has_changed && room.chat != room.current)
 }

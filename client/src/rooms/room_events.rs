@@ -174,6 +174,12 @@ pub(crate) async fn rename(tx: &mut ClientTx<'_>, account: &AccountId) -> Result
         let text = describe(tx, &news).await?;
         system_messages::set_text(tx.vault.db()?, local, &text).await?;
     }
+    for (local, notice) in system_messages::recent_notices(tx.vault.db()?, account).await? {
+        if notice.account().is_some() {
+            let text = notice.line(&name(tx, account).await?);
+            system_messages::set_text(tx.vault.db()?, local, &text).await?;
+        }
+    }
     Ok(())
 }
 

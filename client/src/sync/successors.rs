@@ -79,7 +79,11 @@ pub(super) async fn admit(
                 }
             }
         }
-        Verdict::Lost => offers::refuse(&mut tx, &request.room).await?,
+        Verdict::Lost => {
+            left_behind::tell_loser(&mut tx, request).await?;
+            offers::refuse(&mut tx, &request.room).await?;
+            context.signals.want_work();
+        }
         Verdict::Outsiders(_) if offers::lacks_commits(&mut tx, request).await? => {
             // The device then lacks the room, and asks its members for an invitation.
             requests::remove(tx.vault.db()?, &request.room).await?;

@@ -674,6 +674,9 @@ export default {
     'Ihre früheren Nachrichten gingen nicht an {who}, weil dieses Gerät noch nichts vom Beitritt wusste.',
   'notice.not-arrived': 'Seit dem Umzug nicht gesehen: {who}. Neue Nachrichten bekommt nur, wer mit umzieht.',
   'notice.not-followed': '{who} ist nicht mit der Gruppe umgezogen und bekommt keine neuen Nachrichten',
+  'notice.arrived': 'Schon vor dem Umzug in der Gruppe: {who}',
+  'notice.removal-disputed':
+    'Für {witness} gilt {who} als entfernt. Nachrichten warten, bis Sie {who} entfernen oder die Adresse erneut hinzufügen.',
   'notice.removed-is-back': '{who} wurde entfernt, kann aber wegen eines Umzugs der Gruppe noch mitlesen',
   'notice.teams': '{who} hat diese Gruppe an {teams} gebunden',
   'notice.teams.none': '{who} hat diese Gruppe von ihren Teams gelöst. Die Mitglieder bleiben.',

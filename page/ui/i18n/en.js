@@ -647,6 +647,9 @@ export default {
     '{who} did not get your earlier messages, because this device did not know of their addition yet',
   'notice.not-arrived': 'No sign of {who} since this group moved. They get new messages once they have followed.',
   'notice.not-followed': '{who} has not followed the move of this group, and does not get its new messages',
+  'notice.arrived': 'In the group from before its move: {who}',
+  'notice.removal-disputed':
+    '{witness} saw {who} removed, and holds back messages. Remove {who}, or add their address again to keep them.',
   'notice.removed-is-back': '{who} was removed, but can still read this group because of a move',
   'notice.teams': '{who} let this group follow the people of {teams}',
   'notice.teams.none': '{who} decided that this group follows no team. Its members stay.',

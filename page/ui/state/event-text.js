@@ -92,8 +92,11 @@ export function noticeText(notice, shown, ownAccount) {
     case 'left-out':
     case 'needs-admin':
       return t(`notice.${notice.notice}`, {who});
+    case 'removal-disputed':
+      return t('notice.removal-disputed', {who, witness: notice.witness});
+    case 'arrived':
     case 'written-without':
-      return t('notice.written-without', {who: notice.others > 0 ? andMore(who, notice.others) : who});
+      return t(`notice.${notice.notice}`, {who: notice.others > 0 ? andMore(who, notice.others) : who});
     case 'not-arrived': {
       const named = notice.aliases.slice(0, MAX_ALIASES);
       const more = notice.aliases.length - named.length;

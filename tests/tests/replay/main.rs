@@ -9,6 +9,7 @@ mod absences;
 mod bed;
 mod history;
 mod invite_links;
+mod lapsed_decisions;
 mod late_additions;
 mod leavers;
 mod lives;

@@ -245,3 +245,28 @@ fn a_member_who_has_kept_the_invitation_of_a_removed_founder_for_a_month_follows
         world.all_hear_each_other("olga bob cara", &group).await;
     });
 }
+
+#[test]
+fn an_edit_from_before_the_demotion_counts_although_its_room_is_a_former_one() {
+    story(async |world| {
+        let group = group_with_admin(world).await;
+        let chat = Conversation::Room(group);
+        let admins_write = RoomChange::Policy { write: Some(Role::Admin), add: None, change: None };
+        world["olga"].client.change_room(&group, &admins_write).await.expect("she is the owner");
+        world.offline("bob").await;
+        for room in 0..3 {
+            world.say("mal", &chat, "at nine").await;
+            let post = world["mal"].find(&chat, "at nine").await.expect("his post");
+            world["mal"].client.edit(post.local, &format!("at ten in room {room}")).await.expect("it is his");
+            world.wait(5).await;
+            world.move_group("olga", &group).await;
+            world.wait(30).await;
+        }
+        world.change("olga", &group, "member", "mal").await;
+        world.move_group("olga", &group).await;
+        world.online("bob").await;
+        for room in 0..3 {
+            world.gets("bob", &chat, &format!("at ten in room {room}")).await;
+        }
+    });
+}

@@ -1,6 +1,7 @@
 //! Members whom a move has not reached, and questions that it has left open.
 
 use posthouse_client::Conversation;
+use posthouse_spec::RoomId;
 
 use crate::bed::{World, story};
 
@@ -243,5 +244,77 @@ fn an_awaited_member_whose_relay_was_never_reached_gets_nothing_from_after_their
         world.joins("eve", &group).await;
         world.all_hear_each_other("olga adam eve", &group).await;
         world.never_gets("eve", "without eve").await;
+    });
+}
+
+/// Moves a group while Bob is offline and Carl's relay is down. Nina joins before Carl arrives.
+async fn arrive_late(world: &mut World) -> RoomId {
+    world.add_people("olga@a nina@a bob@b carl@c").await;
+    let group = world.group("olga", "bob carl").await;
+    world.offline("bob").await;
+    world.relay("c").kill().await;
+    world.move_group("olga", &group).await;
+    world.wait(60).await;
+    world.change("olga", &group, "add", "nina").await;
+    world.joins("nina", &group).await;
+    world.relay("c").start().await;
+    world.all_see("nina carl", &group, "olga:owner nina:member bob:member carl:member").await;
+    group
+}
+
+#[test]
+fn a_newcomer_does_not_see_a_late_arrival_as_an_addition() {
+    story(async |world| {
+        let group = arrive_late(world).await;
+        let chat = Conversation::Room(world["nina"].id_of(&group).await);
+        assert_eq!(world["nina"].count_lines(&chat, "added carl").await, 0);
+        assert_eq!(world["nina"].count_lines(&chat, "from before its move: carl").await, 1);
+    });
+}
+
+#[test]
+fn a_member_who_was_offline_sees_one_line_about_a_late_arrival_who_was_removed() {
+    story(async |world| {
+        let group = arrive_late(world).await;
+        let chat = Conversation::Room(group);
+        let before = world["bob"].count_lines(&chat, "carl").await;
+        world.change("olga", &group, "remove", "carl").await;
+        world.online("bob").await;
+        world.all_hear_each_other("olga bob", &group).await;
+        world.until("one line", async || world["bob"].count_lines(&chat, "carl").await == before + 1).await;
+        assert_eq!(world["bob"].count_lines(&chat, "removed carl").await, 1);
+    });
+}
+
+#[test]
+fn a_leave_in_a_successor_that_loses_counts_in_the_winner() {
+    story(async |world| {
+        world.add_people("olga@a bob@a dave@c").await;
+        let group = world.group("olga", "bob dave").await;
+        world.cut("a", "c");
+        world.move_group("olga", &group).await;
+        world.move_group("dave", &group).await;
+        world.wait(60).await;
+        world["dave"].client.leave(&group).await.expect("he is a member");
+        world.restore_links();
+        world.all_see("olga bob", &group, "olga:owner bob:member").await;
+    });
+}
+
+#[test]
+fn a_late_member_follows_an_owner_whose_promotion_they_have_missed() {
+    story(async |world| {
+        world.add_people("olga@a bob@b adam@b").await;
+        let group = world.group("olga", "bob adam").await;
+        world.change("olga", &group, "admin", "adam").await;
+        world.offline("adam").await;
+        world.change("olga", &group, "owner", "bob").await;
+        world.pass_days(100).await;
+        world.move_group("bob", &group).await;
+        world.wait(60).await;
+        world.move_group("adam", &group).await;
+        world.online("adam").await;
+        world.all_see("olga bob adam", &group, "olga:owner bob:owner adam:admin").await;
+        world.all_hear_each_other("olga bob adam", &group).await;
     });
 }

@@ -15,6 +15,7 @@ use crate::rooms::client_tx::ClientTx;
 use crate::rooms::{rights, room_events, shared_links, team_rule};
 use crate::vault::delivery::sent_counts::{self, Marker};
 use crate::vault::messages::order::EventTime;
+use crate::vault::messages::system_messages;
 use crate::vault::people::requests;
 use crate::vault::rooms::awaited_members::AwaitedMember;
 use crate::vault::rooms::changes::{Automatic, ChangeRow};
@@ -156,7 +157,7 @@ pub(crate) async fn left(
 }
 
 /// Carries out a change of this device that no commit can show: the removal of an awaited member, or the addition of a removed person
-/// who is back. Returns `false` if this account lacks the right.
+/// who is back or whose removal is disputed. Returns `false` if this account lacks the right.
 pub(crate) async fn decide_without_commit(
     tx: &mut ClientTx<'_>,
     room: &RoomRow,
@@ -174,7 +175,8 @@ pub(crate) async fn decide_without_commit(
     let (db, own, Membership { account, state, .. }) =
         (tx.vault.db()?, tx.owner.account.id(), membership.clone());
     let applies = if state == MembershipState::Added {
-        memberships::is_out(db, &room.chat, &account).await?
+        let known = memberships::of(db, &room.chat, &account).await?;
+        (known.is_out() || system_messages::has_dispute(db, &room.chat, &known.membership).await?)
             && members::find(db, &room.current, &account).await?.is_some()
     } else {
         awaited_members::find(db, &room.chat, &account).await?.is_some()

@@ -6,7 +6,7 @@ use posthouse_spec::policy::{Change, Member};
 use posthouse_spec::room::{Membership, MembershipState, Role};
 use posthouse_spec::{AccountId, Millis};
 
-use super::{apply, arrivals, newcomers, rules};
+use super::{apply, arrivals, lapsed, newcomers, rules};
 use crate::error::ClientError;
 use crate::model::room_change::{RoomChange, Who};
 use crate::rooms::client_tx::ClientTx;
@@ -54,6 +54,11 @@ pub(crate) async fn take(
                 // They are invited with the others, while this account still acts as an owner.
                 changes::hasten_carried(tx.vault.db()?, &leaf.account).await?;
             }
+        } else if !was_out {
+            let stated =
+                commit.change.memberships.iter().flatten().find(|stated| stated.account == leaf.account);
+            let time = stated.map_or(commit.time, |stated| stated.time.min(commit.time));
+            lapsed::remove_newcomer(tx, room, &commit.by, (leaf.account, time)).await?;
         }
     }
     newcomers::note_left_out(tx, room, newly_awaited).await?;
@@ -65,6 +70,7 @@ pub(crate) async fn take(
         if learn(tx, room, commit, &leaf.account, state).await? && !was_out {
             let ended = commit.time.min(tx.time());
             memberships::set_ended(tx.vault.db()?, &room.chat, &leaf.account, ended).await?;
+            memberships::set_lacks_line(tx.vault.db()?, &room.chat, &leaf.account, true).await?;
         }
         let known = memberships::of(tx.vault.db()?, &room.chat, &leaf.account).await?;
         // The account's chain, which names all its devices, may not have been fetched yet.

@@ -146,6 +146,17 @@ pub(crate) async fn tell_outsiders(
     Ok(())
 }
 
+/// Tells a removed person whose successor has lost. Plain members may have entered it, and their word would not count.
+pub(crate) async fn tell_loser(tx: &mut ClientTx<'_>, offer: &RequestRow) -> Result<(), ClientError> {
+    if let Some(previous) = offer.continues
+        && let Some(previous) = room::by_id(tx.vault.db()?, &previous).await?
+        && let Some(time) = removal_time(tx, &previous, &offer.account, false).await?
+    {
+        queue_card(tx, &offer.room, &offer.account, offer.account, time).await?;
+    }
+    Ok(())
+}
+
 /// Handles a message in a room that [`is_stranded`]. This device may not be able to read who has written it.
 pub(crate) async fn tell_invited(
     tx: &mut ClientTx<'_>,

@@ -7,8 +7,10 @@
 pub(crate) mod apply;
 pub(crate) mod arrivals;
 pub(crate) mod commits;
+mod lapsed;
 pub(crate) mod left_behind;
 pub(crate) mod newcomers;
+pub(crate) mod old_news;
 pub(crate) mod received_cards;
 pub(crate) mod rules;
 pub(crate) mod statements;

@@ -7,7 +7,7 @@ use posthouse_spec::limits::{MAX_MEMBERSHIPS, MAX_UNREAD};
 use posthouse_spec::room::{Membership, MembershipState, Role, RoomContext};
 use posthouse_spec::{AccountId, Millis};
 
-use super::{apply, arrivals, left_behind, newcomers, rules};
+use super::{apply, arrivals, lapsed, left_behind, newcomers, rules};
 use crate::error::{ClientError, VaultError};
 use crate::model::room_change::{ChangeState, RoomChange};
 use crate::rooms::client_tx::ClientTx;
@@ -137,7 +137,10 @@ pub(crate) async fn take(
         (None, None, Some(listed)) if said.based_on.is_none() => {
             return take_list(tx, room, &by, listed).await;
         }
-        (None, None, Some(listed)) => return await_from_backup(tx, room, &by, listed).await,
+        (None, None, Some(listed)) => {
+            lapsed::give_up_newcomers(tx, room, &by, listed).await?;
+            return await_from_backup(tx, room, &by, listed).await;
+        }
         _ => return Ok(()),
     };
     let Some(rights) = Rights::of(tx, room).await? else { return Ok(()) };
@@ -180,6 +183,13 @@ pub(crate) async fn take(
                 let is_author = said.memberships.is_none() || said.removed == Some(*account);
                 apply::show(tx, room, &membership, is_author.then_some(by)).await?;
             }
+        } else if stated.state == MembershipState::Removed
+            && differs
+            && is_present
+            && room.is_current()
+            && rules::may_remove(context, &own, account)
+        {
+            lapsed::show_dispute(tx, room, &by, &known.membership).await?;
         }
     }
     if room.is_current() {

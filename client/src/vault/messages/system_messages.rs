@@ -2,6 +2,7 @@
 //! messages between clients, which are never shown.
 
 use posthouse_spec::limits::RETENTION_MS;
+use posthouse_spec::room::Membership;
 use posthouse_spec::{AccountId, MessageId, Millis, RoomId};
 
 use super::order::EventTime;
@@ -92,6 +93,24 @@ pub(crate) async fn about_account(
         }
     }
     Ok(lines)
+}
+
+/// Returns the notices about an account among the last 1,000 rows. No index covers notices, and an alias follows within moments.
+pub(crate) async fn recent_notices(
+    db: &mut SqliteConnection,
+    account: &AccountId,
+) -> Result<Vec<(u64, ChatNotice)>, VaultError> {
+    let query = sql::query(
+        "SELECT local, details -> '$.notice' AS notice FROM messages NOT INDEXED
+         WHERE local > (SELECT max(local) FROM messages) - 1000 AND kind = 'room' AND details ->> '$.notice.account' = ?",
+    );
+    let mut notices = Vec::new();
+    for row in query.bind(account.to_string()).fetch_all(db).await? {
+        if let Ok(notice) = serde_json::from_str(&row.try_get::<String, _>("notice")?) {
+            notices.push((number(&row, "local")?, notice));
+        }
+    }
+    Ok(notices)
 }
 
 /// Replaces the text of a system message.
@@ -241,4 +260,33 @@ pub(crate) async fn has_notice(
     let query =
         query.bind(chat.as_bytes().as_slice()).bind(int(since.0)).bind(json_column(&Some(notice.clone()))?);
     Ok(query.fetch_one(db).await?)
+}
+
+/// Checks whether a chat has a [`ChatNotice::RemovalDisputed`] that is later than the decision for a membership.
+pub(crate) async fn has_dispute(
+    db: &mut SqliteConnection,
+    chat: &RoomId,
+    membership: &Membership,
+) -> Result<bool, VaultError> {
+    let query = sql::query_scalar(
+        "SELECT EXISTS (SELECT 1 FROM messages WHERE room = ? AND kind = 'room' AND received > ?
+             AND details ->> '$.notice.notice' = 'removal-disputed' AND details ->> '$.notice.account' = ?)",
+    );
+    let query = query
+        .bind(chat.as_bytes().as_slice())
+        .bind(int(membership.time.0))
+        .bind(membership.account.to_string());
+    Ok(query.fetch_one(db).await?)
+}
+
+/// Deletes a notice that was added `since` a time, and has turned out to be wrong.
+pub(crate) async fn delete_notice(
+    db: &mut SqliteConnection,
+    chat: &RoomId,
+    notice: ChatNotice,
+    since: Millis,
+) -> Result<(), VaultError> {
+    sql::query("DELETE FROM messages WHERE room = ? AND kind = 'room' AND received >= ? AND details -> '$.notice' = json(?)")
+        .bind(chat.as_bytes().as_slice()).bind(int(since.0)).bind(json_column(&Some(notice))?).execute(db).await?;
+    Ok(())
 }
