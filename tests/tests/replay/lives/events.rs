@@ -22,7 +22,7 @@ const WITH_BACKUP: [&str; 2] = ["olga", "dave"];
 /// What a life has beside the events that all have.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Kind {
-    /// Members are removed and added more often, and the group moves more often.
+    /// Members are removed and added more often, and the group moves more often. Bob may become a second owner, and others may leave.
     Restless,
     /// Bob has a second device, which stays off until the end. Adam may add the newcomer Nina, and then be removed.
     UnusedDevice,
@@ -198,6 +198,8 @@ impl Life {
             100.. if self.kind == Kind::UnusedDevice && !self.suspended.contains("olga") => {
                 self.replace_admin(world).await
             }
+            10..14 if self.kind == Kind::Restless => self.leave(world).await,
+            14..17 if self.kind == Kind::Restless => self.make_second_owner(world).await,
             100..110 if self.kind == Kind::Restless => self.decide(world).await,
             110.. if self.kind == Kind::Restless && !self.suspended.contains("olga") => {
                 self.move_group(world, who).await
@@ -261,13 +263,33 @@ impl Life {
         let (by, whom) = self.choose(&[("olga", "bob"), ("adam", "cara"), ("adam", "dave")]);
         let decision = match self.record.last_decision(whom) {
             _ if self.record.role(by).is_none() => return,
-            Some(Decision::Ban) => return,
+            Some(Decision::Ban | Decision::MakeOwner | Decision::Leave) => return,
             Some(Decision::Remove) => Decision::Add,
             _ if by == "olga" => self.choose(&[Decision::Remove, Decision::Promote, Decision::Demote]),
             _ => self.choose(&[Decision::Remove, Decision::Remove, Decision::Ban]),
         };
         if world.try_change(by, &self.record.group, decision.name(), whom).await.is_ok() {
             self.record.decisions.push((whom, decision));
+        }
+    }
+
+    /// Only somebody about whom nobody has decided leaves, because a concurrent decision could rightly have either result.
+    async fn leave(&mut self, world: &World) {
+        let who = self.choose(&["cara", "dave"]);
+        if self.record.last_decision(who).is_none()
+            && world[who].client.leave(&self.record.group).await.is_ok()
+        {
+            world.log(format_args!("{who} leaves"));
+            self.record.decisions.push((who, Decision::Leave));
+        }
+    }
+
+    async fn make_second_owner(&mut self, world: &World) {
+        let decision = Decision::MakeOwner;
+        if self.record.role("bob").is_some()
+            && world.try_change("olga", &self.record.group, decision.name(), "bob").await.is_ok()
+        {
+            self.record.decisions.push(("bob", decision));
         }
     }
 

@@ -63,8 +63,11 @@ async fn one_room(world: &World, record: &Record, members: &[&str]) {
     let fault = async || {
         let (first, shown) =
             (moves("olga").await.map(|(room, _)| (room, 0)), world["olga"].members(group).await);
-        for name in world.devices.keys() {
-            world.accept_all(name).await;
+        for (name, device) in &world.devices {
+            // Accepting the invitation of somebody who has missed a leave would undo it.
+            if record.last_decision(name) != Some(Decision::Leave) || !shown.contains_key(&device.account) {
+                world.accept_all(name).await;
+            }
         }
         for name in &record.people {
             match (record.role(name), shown.get(&world[*name].account)) {

@@ -40,7 +40,7 @@ impl Written {
     }
 }
 
-/// What the owner, the admin or the operator has wanted for somebody.
+/// What the owner, the admin, the operator or the person has wanted for somebody.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Decision {
     Add,
@@ -49,6 +49,8 @@ pub(super) enum Decision {
     Delete,
     Promote,
     Demote,
+    MakeOwner,
+    Leave,
 }
 
 impl Decision {
@@ -60,11 +62,13 @@ impl Decision {
             Self::Delete => "delete",
             Self::Promote => "admin",
             Self::Demote => "member",
+            Self::MakeOwner => "owner",
+            Self::Leave => "leave",
         }
     }
 
     pub(super) fn ends_membership(self) -> bool {
-        matches!(self, Self::Remove | Self::Ban | Self::Delete)
+        matches!(self, Self::Remove | Self::Ban | Self::Delete | Self::Leave)
     }
 }
 
@@ -103,7 +107,7 @@ impl Record {
     /// Returns the role that people have given to somebody, or `None` if they are no member.
     pub(super) fn role(&self, name: &str) -> Option<Role> {
         match (name, self.last_decision(name)) {
-            ("olga", _) => Some(Role::Owner),
+            ("olga", _) | (_, Some(Decision::MakeOwner)) => Some(Role::Owner),
             ("nina", None) => None,
             ("adam", None) | (_, Some(Decision::Promote)) => Some(Role::Admin),
             (_, last) => last.is_none_or(|last| !last.ends_membership()).then_some(Role::Member),
