@@ -137,6 +137,11 @@ impl Client {
         if returned.is_empty() && row.room == row.chat || by.is_some() {
             return Err(failed(doing, &"there is no such offer to move it"));
         }
+        if row.state == RoomState::Active && owners::is_orphaned(tx.vault.db()?, &row).await? {
+            // The owners would hear nothing in this room.
+            successor::found(&mut tx, &row, Purpose::Continue).await?;
+            return self.finish(tx).await;
+        }
         for removal in returned {
             memberships::forget(tx.vault.db()?, &row.chat, Some(&removal.membership.account)).await?;
         }

@@ -223,7 +223,7 @@ pub enum ChatNotice {
         /// The first member who has said so.
         witness: Alias,
     },
-    /// People who were members before this account have been invited to the group's new hub.
+    /// People whom this device has not listed were invited to the group's new hub, as members from before the move.
     Arrived {
         /// One of them.
         account: AccountId,

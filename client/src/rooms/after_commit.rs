@@ -22,6 +22,7 @@ use super::{
 };
 use crate::error::ClientError;
 use crate::model::event::Event;
+use crate::model::moving::ChatNotice;
 use crate::model::room::RoomEvent;
 use crate::model::room_change::{ChangeState, RoomChange};
 use crate::model::room_summary::RoomState;
@@ -134,9 +135,15 @@ pub(crate) async fn handle(
         let is_repeated = known.accounts == after.accounts
             && rights::commits::is_for_others(tx, room, &by, (&before.context, &after.context)).await?;
         let by = Some(by).filter(|_| !is_back && !is_forged && !is_repeated);
-        let shown =
+        let mut shown =
             RoomSnapshot { accounts: old_news.show(tx, room, &known.accounts).await?, ..known.clone() };
-        for told in room_news(by, &shown, &after, &left(change)) {
+        // The role of a member can change before they arrive.
+        let (mut now, awaited) = (after.clone(), awaited_members::all(tx.vault.db()?, &room.chat).await?);
+        for account in awaited.into_iter().filter(|account| !known.accounts.contains(account)) {
+            shown.accounts.insert(account);
+            now.accounts.insert(account);
+        }
+        for told in room_news(by, &shown, &now, &left(change)) {
             let by = match &told {
                 // A member leaves by their own action. The committer only carries it out.
                 RoomEvent::Left { accounts } => accounts.first().copied(),
@@ -288,6 +295,13 @@ pub(super) async fn report_differences(
                 memberships::set_lacks_line(tx.vault.db()?, &to.chat, account, false).await?;
                 membership::apply::show(tx, to, &known.membership, None).await?;
             }
+        } else if known.is_out()
+            && snapshots[1].accounts.contains(account)
+            && snapshots[0].accounts.insert(*account)
+        {
+            // The founder may only have missed the removal.
+            room_events::put_notice(tx, &to.room, ChatNotice::Arrived { account: *account, others: 0 })
+                .await?;
         }
     }
     // A founder who is an owner only until the owners have arrived is no news.

@@ -5,7 +5,7 @@ use posthouse_crypto::identity::Deleted;
 use posthouse_spec::AccountId;
 
 use super::client_tx::ClientTx;
-use super::{closed, membership, room_events};
+use super::{closed, membership, owners, readmission, room_events};
 use crate::error::ClientError;
 use crate::model::room::RoomEvent;
 use crate::vault::messages::order::{self, EventTime};
@@ -27,6 +27,11 @@ pub(crate) async fn take(
     let time = EventTime::At { time: order::believed(Some(deleted.at), tx.time()), id: None };
     for room in members::rooms_of(tx.vault.db()?, account).await? {
         room_events::put(tx, &room, Some(*account), &told, time).await?;
+        if let Some(room) = room::current(tx.vault.db()?, &room).await?
+            && owners::is_orphaned(tx.vault.db()?, &room).await?
+        {
+            readmission::plan_move(tx, &room.room).await?;
+        }
     }
     for chat in awaited_members::chats_of(tx.vault.db()?, account).await? {
         let Some(room) = room::current(tx.vault.db()?, &chat).await? else { continue };

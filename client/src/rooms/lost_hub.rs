@@ -12,15 +12,12 @@ use super::client_tx::ClientTx;
 use super::readmission;
 use crate::context::Context;
 use crate::error::ClientError;
-use crate::vault::rooms::reentries::Reentry;
 use crate::vault::rooms::room::RoomRow;
-use crate::vault::rooms::{memberships, reentries, roster_checks};
+use crate::vault::rooms::{memberships, roster_checks};
 use posthouse_runtime::time::timeout;
 
 /// Time that a hub has to answer.
 const HUB_TIMEOUT: Duration = Duration::from_secs(10);
-/// Time before the hub is asked, milliseconds. Meanwhile the device learns whether it is its own relay that has lost the room.
-const WAIT_MS: u64 = 30_000;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum HubState {
@@ -70,19 +67,8 @@ pub(crate) async fn is_deserted(tx: &mut ClientTx<'_>, room: &RoomRow) -> Result
 
 /// Plans a successor after a sign that the hub has lost a room, if no member at the hub can found one.
 pub(super) async fn plan_successor(tx: &mut ClientTx<'_>, room: &RoomRow) -> Result<(), ClientError> {
-    if is_deserted(tx, room).await?
-        && reentries::all(tx.vault.db()?).await?.iter().all(|planned| planned.room != room.room)
-    {
-        let (state, _) = tx.vault.room(&room.room)?;
-        let delay =
-            readmission::founding_delay(state.context().role(&tx.owner.account.id()), state.members().len());
-        let due = tx.now.after(WAIT_MS + delay);
-        reentries::put(
-            tx.vault.db()?,
-            &Reentry { room: room.room, claim: None, founds: true, attempts: 1, due },
-        )
-        .await?;
-        tx.work = true;
+    if is_deserted(tx, room).await? {
+        readmission::plan_move(tx, &room.room).await?;
     }
     Ok(())
 }

@@ -113,6 +113,24 @@ pub(crate) async fn are_gone(db: &mut SqliteConnection, room: &RoomRow) -> Resul
     Ok(true)
 }
 
+/// Checks whether the founder of a successor is removed or deleted, and has not invited an owner. Nobody else in that room can invite one,
+/// or remove the founder.
+pub(crate) async fn is_orphaned(db: &mut SqliteConnection, room: &RoomRow) -> Result<bool, VaultError> {
+    let Some(context) = contexts::newest(db, &room.current).await? else { return Ok(false) };
+    let mut is_awaited = false;
+    for owner in context.owners.iter() {
+        if deleted_accounts::find(db, owner).await?.is_some() {
+            continue;
+        }
+        if awaited_members::find(db, &room.chat, owner).await?.is_some() {
+            is_awaited = true;
+        } else if memberships::belongs(db, room, owner).await? {
+            return Ok(false);
+        }
+    }
+    Ok(is_awaited)
+}
+
 /// Checks whether a member, who is now at the relay `at`, has left the organisation for which they are in a group: its team, or
 /// its relay while suspended.
 pub(crate) async fn has_left(

@@ -24,6 +24,8 @@ use crate::vault::rooms::{contexts, facts, memberships, movers, reentries, room,
 const DAY_MS: u64 = 24 * 60 * 60 * 1_000;
 /// Time for which a device waits for the claim of an owner who has moved, milliseconds.
 const CLAIM_WAIT_MS: u64 = 15_000;
+/// Time in which a device may learn that only it or its own relay is behind, milliseconds.
+const NEWS_WAIT_MS: u64 = 30_000;
 /// Time that an owner has to answer the offer of a successor, milliseconds.
 const ANSWER_WAIT_MS: u64 = 3 * 60 * 1_000;
 
@@ -168,6 +170,20 @@ pub(crate) async fn plan_counter_move(tx: &mut ClientTx<'_>, chat: &RoomId) -> R
     let room = room::current_id(db, chat).await?;
     if owners::is_owner(db, &room, &own).await? {
         reentries::put(db, &Reentry { room, claim: None, founds: true, attempts: 1, due }).await?;
+        tx.work = true;
+    }
+    Ok(())
+}
+
+/// Plans a successor of a room that seems unusable, unless one is planned. The reason is checked again when it is due.
+pub(super) async fn plan_move(tx: &mut ClientTx<'_>, room: &RoomId) -> Result<(), ClientError> {
+    if reentries::all(tx.vault.db()?).await?.iter().all(|planned| planned.room != *room)
+        && let Ok((state, _)) = tx.vault.room(room)
+    {
+        let delay = founding_delay(state.context().role(&tx.owner.account.id()), state.members().len());
+        let due = tx.now.after(NEWS_WAIT_MS + delay);
+        reentries::put(tx.vault.db()?, &Reentry { room: *room, claim: None, founds: true, attempts: 1, due })
+            .await?;
         tx.work = true;
     }
     Ok(())

@@ -115,7 +115,11 @@ async fn enter_group(context: &Context, emitter: &Emitter, entry: &Reentry) -> R
         Some(room) if room.state == RoomState::Active && entry.founds => {
             let is_split = !requests::offers(tx.vault.db()?, &room.room).await?.is_empty()
                 && owners::is_owner(tx.vault.db()?, &room.room, &context.owner.account.id()).await?;
-            let is_needed = is_split || devices::has_stranded_owner(&mut tx, &room).await?;
+            let is_orphaned = owners::is_orphaned(tx.vault.db()?, &room).await?;
+            if is_orphaned && is_invited(&mut tx, &room.room).await? {
+                return Ok(false);
+            }
+            let is_needed = is_split || is_orphaned || devices::has_stranded_owner(&mut tx, &room).await?;
             if !is_needed && lost_hub::is_deserted(&mut tx, &room).await? {
                 tx.commit().await?;
                 return Box::pin(replace_hub(context, emitter, &room.room)).await;
@@ -138,12 +142,7 @@ async fn enter_group(context: &Context, emitter: &Emitter, entry: &Reentry) -> R
 async fn replace_hub(context: &Context, emitter: &Emitter, id: &RoomId) -> Result<bool, ClientError> {
     let hub = lost_hub::probe(context, id).await?;
     let mut tx = ClientTx::begin(context).await?;
-    // An older invitation that is no offer is a removed person's.
-    let is_invited = !requests::offers(tx.vault.db()?, id).await?.is_empty()
-        || requests::to_successors(tx.vault.db()?).await?.iter().any(|request| {
-            request.continues == Some(*id)
-                && tx.now < tx.local_time(request.received).after(2 * FIRST_WAIT_MS)
-        });
+    let is_invited = is_invited(&mut tx, id).await?;
     if hub == HubState::HasLostRoom
         && !is_invited
         && let Some(room) = room::by_id(tx.vault.db()?, id).await?
@@ -155,6 +154,16 @@ async fn replace_hub(context: &Context, emitter: &Emitter, id: &RoomId) -> Resul
     emitter.emit_all(tx.commit().await?.0).await;
     context.signals.want_work();
     Ok(hub == HubState::Works || hub == HubState::HasLostRoom && !is_invited)
+}
+
+/// Checks whether another member has founded a successor of a room already.
+async fn is_invited(tx: &mut ClientTx<'_>, id: &RoomId) -> Result<bool, ClientError> {
+    // An older invitation that is no offer is a removed person's.
+    Ok(!requests::offers(tx.vault.db()?, id).await?.is_empty()
+        || requests::to_successors(tx.vault.db()?).await?.iter().any(|request| {
+            request.continues == Some(*id)
+                && tx.now < tx.local_time(request.received).after(2 * FIRST_WAIT_MS)
+        }))
 }
 
 /// Sends cards to the next few members. Owners and admins are first, and those at a relay that this account has left are last.

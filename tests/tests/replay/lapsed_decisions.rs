@@ -45,6 +45,7 @@ async fn settle_a_removal(world: &mut World, mover: Mover, answer: &str) -> Room
     world.wait(20).await;
     assert!(!world["olga"].has_anywhere("held back").await);
     assert_eq!(world["olga"].count_lines(&chat, "bob@b.localhost saw cara@b.localhost removed").await, 1);
+    assert_eq!(world["bob"].count_lines(&chat, "added cara").await, 0);
     world.change("olga", &group, answer, "cara").await;
     world.gets("olga", &chat, "held back").await;
     world.accept_all("cara").await;
@@ -161,5 +162,68 @@ fn an_addition_that_a_removed_admin_has_only_carried_over_counts() {
         heal(world).await;
         world.accept_all("nina").await;
         world.all_see("olga adam nina", &group, "olga:owner adam:admin nina:member").await;
+    });
+}
+
+/// Mal moves the group without knowing of his removal, and is never online again to invite Olga.
+async fn follow_a_removed_founder(world: &mut World) -> RoomId {
+    let group = split(world, Mover::Admin, Role::Member).await;
+    world.say("bob", &Conversation::Room(group), "during the outage").await;
+    world.offline("mal").await;
+    world.change("olga", &group, "remove", "mal").await;
+    world.restore_links();
+    let is_asked =
+        async || world["bob"].client.room_moves(&group).await.is_ok_and(|moves| !moves.returned.is_empty());
+    world.until("bob knows of the removal", is_asked).await;
+    group
+}
+
+#[test]
+fn the_followers_of_a_removed_founder_reach_the_owner() {
+    story(async |world| {
+        let group = follow_a_removed_founder(world).await;
+        world.gets("olga", &Conversation::Room(group), "during the outage").await;
+        world.all_see("olga bob cara", &group, WITHOUT_MAL).await;
+        world.online("mal").await;
+        for text in world.all_hear_each_other("olga bob cara", &group).await {
+            world.never_gets("mal", &text).await;
+        }
+    });
+}
+
+#[test]
+fn they_also_do_if_one_agrees_and_the_other_leaves() {
+    story(async |world| {
+        let group = follow_a_removed_founder(world).await;
+        world["cara"].client.leave(&group).await.expect("she is a member");
+        world["bob"].client.follow_room(&group, None).await.expect("he is asked");
+        world.all_see("olga bob", &group, "olga:owner bob:member").await;
+        world.all_hear_each_other("olga bob", &group).await;
+    });
+}
+
+#[test]
+fn decisions_about_members_who_have_not_arrived_have_one_line_each() {
+    story(async |world| {
+        let group = split(world, Mover::Owner, Role::Member).await;
+        world.change("mal", &group, "add", "nina").await;
+        world.change("mal", &group, "remove", "cara").await;
+        world.change("olga", &group, "admin", "bob").await;
+        heal(world).await;
+        for line in ["mal@b.localhost added nina", "removed cara", "made bob@b.localhost an admin"] {
+            assert_eq!(world["olga"].count_lines(&Conversation::Room(group), line).await, 1, "{line}");
+        }
+    });
+}
+
+#[test]
+fn the_followers_of_a_deleted_founder_reach_the_owner() {
+    story(async |world| {
+        let group = split(world, Mover::Admin, Role::Member).await;
+        world.offline("mal").await;
+        world.restore_links();
+        world.operate("b", "accounts delete mal --yes").await;
+        heal(world).await;
+        world.all_hear_each_other("olga bob cara", &group).await;
     });
 }

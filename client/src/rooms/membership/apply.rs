@@ -12,7 +12,7 @@ use crate::model::room::RoomEvent;
 use crate::model::room_change::{ChangeState, RoomChange, Who};
 use crate::model::room_summary::RoomState;
 use crate::rooms::client_tx::ClientTx;
-use crate::rooms::{rights, room_events, shared_links, team_rule};
+use crate::rooms::{owners, readmission, rights, room_events, shared_links, team_rule};
 use crate::vault::delivery::sent_counts::{self, Marker};
 use crate::vault::messages::order::EventTime;
 use crate::vault::messages::system_messages;
@@ -221,6 +221,9 @@ pub(crate) async fn enforce(tx: &mut ClientTx<'_>, room: &RoomRow) -> Result<(),
     let (db, current, now) = (tx.vault.db()?, &room.current, tx.now);
     let violated = memberships::violated(db, &room.chat, current).await?;
     tx.work |= memberships::update_back(db, room).await?;
+    if !violated.is_empty() && owners::is_orphaned(tx.vault.db()?, room).await? {
+        readmission::plan_move(tx, current).await?;
+    }
     for row in violated {
         let (db, account) = (tx.vault.db()?, row.membership.account);
         let Some(context) = contexts::newest(db, current).await? else { break };

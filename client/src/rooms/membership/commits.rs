@@ -18,6 +18,9 @@ use crate::vault::rooms::{
     awaited_members, changes, claimed_ancestors, members, memberships, room, successors,
 };
 
+/// A commit that follows its decision later than this may only repeat somebody else's decision. Milliseconds.
+const PROMPT_MS: u64 = 5_000;
+
 /// A member's commit in a room of a group.
 pub(crate) struct Commit<'a> {
     pub(crate) by: AccountId,
@@ -43,6 +46,7 @@ pub(crate) async fn take(
         } else if is_news {
             if !memberships::belongs(tx.vault.db()?, room, &leaf.account).await? {
                 newly_awaited.insert(leaf.account);
+                show(tx, room, commit, &leaf.account).await?;
                 // The user may have written to a former member before learning of the removal, and must see that loss.
                 if !was_out {
                     receipts::set_joined(tx.vault.db()?, &room.chat, &leaf.account).await?;
@@ -67,10 +71,14 @@ pub(crate) async fn take(
         let has_left = commit.change.left.contains(&leaf.leaf);
         let state = if has_left { MembershipState::Left } else { MembershipState::Removed };
         let was_out = memberships::is_out(tx.vault.db()?, &room.chat, &leaf.account).await?;
+        let was_awaited = awaited_members::find(tx.vault.db()?, &room.chat, &leaf.account).await?.is_some();
         if learn(tx, room, commit, &leaf.account, state).await? && !was_out {
             let ended = commit.time.min(tx.time());
             memberships::set_ended(tx.vault.db()?, &room.chat, &leaf.account, ended).await?;
-            memberships::set_lacks_line(tx.vault.db()?, &room.chat, &leaf.account, true).await?;
+            memberships::set_lacks_line(tx.vault.db()?, &room.chat, &leaf.account, !was_awaited).await?;
+            if was_awaited {
+                show(tx, room, commit, &leaf.account).await?;
+            }
         }
         let known = memberships::of(tx.vault.db()?, &room.chat, &leaf.account).await?;
         // The account's chain, which names all its devices, may not have been fetched yet.
@@ -130,6 +138,17 @@ pub(crate) async fn admit_earlier_members(
         }
     }
     Ok(())
+}
+
+/// Adds the line for a decision in a former room about somebody who is not in the current one.
+async fn show(
+    tx: &mut ClientTx<'_>,
+    room: &RoomRow,
+    commit: &Commit<'_>,
+    account: &AccountId,
+) -> Result<(), ClientError> {
+    let decided = memberships::of(tx.vault.db()?, &room.chat, account).await?.membership;
+    apply::show(tx, room, &decided, (commit.time < decided.time.after(PROMPT_MS)).then_some(commit.by)).await
 }
 
 fn leaf_of<'a>(leaves: &'a [Member], account: &AccountId) -> Option<&'a Member> {

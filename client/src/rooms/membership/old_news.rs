@@ -20,6 +20,8 @@ pub(crate) struct OldNews {
     earlier: BTreeSet<AccountId>,
     /// The people who come or go, and whose removal the chat shows already.
     removed: BTreeSet<AccountId>,
+    /// The removed people whom the committer may only be carrying over.
+    returning: BTreeSet<AccountId>,
     time: Option<Millis>,
 }
 
@@ -46,6 +48,8 @@ impl OldNews {
             } else if known.has_ended_after(time) && !known.lacks_line && (known.may_return || known.is_back)
             {
                 old.removed.insert(*account);
+            } else if known.may_return && after.contains(account) {
+                old.returning.insert(*account);
             }
         }
         Ok(old)
@@ -53,7 +57,7 @@ impl OldNews {
 
     /// Corrects the chat. Returns the accounts `before` the commit, changed so that the old news is no difference.
     pub(crate) async fn show(
-        self,
+        mut self,
         tx: &mut ClientTx<'_>,
         room: &RoomRow,
         before: &BTreeSet<AccountId>,
@@ -67,6 +71,11 @@ impl OldNews {
                 self.time.unwrap_or(Millis(0)),
             )
             .await?;
+        }
+        for account in self.returning {
+            if memberships::is_out(tx.vault.db()?, &room.chat, &account).await? {
+                self.earlier.insert(account);
+            }
         }
         if let Some(account) = self.earlier.first().copied() {
             let notice = ChatNotice::Arrived { account, others: self.earlier.len() as u64 - 1 };
