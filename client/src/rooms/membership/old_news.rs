@@ -14,6 +14,9 @@ use crate::vault::messages::system_messages;
 use crate::vault::rooms::room::RoomRow;
 use crate::vault::rooms::{admissions, memberships};
 
+/// A statement follows its commit at once, and another relay dates it. A repeated removal comes later than this. Milliseconds.
+const CLOCK_SKEW_MS: u64 = 1_000;
+
 #[derive(Default)]
 pub(crate) struct OldNews {
     /// The members who arrive late, and whom this device of a newcomer has not listed so far.
@@ -45,7 +48,9 @@ impl OldNews {
             let known = memberships::of(db, &room.chat, account).await?;
             if absent.contains(account) && known.membership.time < admitted {
                 old.earlier.insert(*account);
-            } else if known.has_ended_after(time) && !known.lacks_line && (known.may_return || known.is_back)
+            } else if known.has_ended_after(Millis(time.0.saturating_sub(CLOCK_SKEW_MS)))
+                && !known.lacks_line
+                && (known.may_return || known.is_back)
             {
                 old.removed.insert(*account);
             } else if known.may_return && after.contains(account) {
