@@ -46,9 +46,10 @@ impl OldNews {
         let (absent, admitted) = (statements::absent(db, room).await?, admissions::last(db, room).await?);
         for account in before.symmetric_difference(after) {
             let known = memberships::of(db, &room.chat, account).await?;
+            let skew = if before.contains(account) { CLOCK_SKEW_MS } else { 0 };
             if absent.contains(account) && known.membership.time < admitted {
                 old.earlier.insert(*account);
-            } else if known.has_ended_after(Millis(time.0.saturating_sub(CLOCK_SKEW_MS)))
+            } else if known.has_ended_after(Millis(time.0.saturating_sub(skew)))
                 && !known.lacks_line
                 && (known.may_return || known.is_back)
             {
