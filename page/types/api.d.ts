@@ -3283,7 +3283,7 @@ export type ChatNotice =
       /** The first member who has said so. */
       witness: Alias;
     }
-  /** People who were members before this account have been invited to the group's new hub. */
+  /** People whom this device has not listed were invited to the group's new hub, as members from before the move. */
   | {
       notice: 'arrived';
       /** One of them. */
