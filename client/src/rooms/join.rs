@@ -149,7 +149,8 @@ pub(crate) async fn join(
         drop_unpublished_room(tx, peer).await?;
     } else if !further && request.continues.is_none() && !is_readmitted {
         let by = request.account;
-        let told = RoomEvent::Added { by: Some(by), accounts: vec![own] };
+        let is_author = !membership::commits::may_repeat_addition(welcome, decision, &own);
+        let told = RoomEvent::Added { by: is_author.then_some(by), accounts: vec![own] };
         let time = EventTime::At { time: order::believed(decision.time, welcome.received), id: None };
         room_events::put(tx, &room.room, Some(by), &told, time).await?;
     }

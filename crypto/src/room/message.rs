@@ -1,14 +1,16 @@
 //! Parsing of MLS messages. Nothing is authenticated here.
 
 use openmls::messages::group_info::VerifiableGroupInfo;
-use openmls::prelude::tls_codec::Deserialize as _;
+use openmls::prelude::tls_codec::{Deserialize as _, VLBytes};
 use openmls::prelude::{
-    ContentType, GroupEpoch, GroupId, KeyPackageIn, MlsMessageBodyIn, MlsMessageIn, PublicMessageIn,
+    ContentType, GroupEpoch, GroupId, KeyPackageIn, MlsMessageBodyIn, MlsMessageIn, PublicMessageIn, Sender,
 };
 #[cfg(feature = "member")]
 use openmls::prelude::{PrivateMessageIn, Welcome};
 use openmls::treesync::RatchetTreeIn;
+use posthouse_spec::cbor::Cbor as _;
 use posthouse_spec::limits::{MAX_BODY, MAX_HANDSHAKE, MAX_KEY_PACKAGE};
+use posthouse_spec::room::CommitData;
 use posthouse_spec::{Epoch, RoomId};
 
 use super::{RoomError, suite};
@@ -60,6 +62,15 @@ pub fn inspect(message: &[u8]) -> Result<MessageInfo, RoomError> {
         }
         _ => Err(RoomError::Malformed { expected }),
     }
+}
+
+/// Returns the authenticated data of a member's commit, for a device that lacks the epoch before it. Nothing is verified.
+#[must_use]
+pub fn commit_data(mut commit: &[u8]) -> Option<CommitData> {
+    // The MLS library reveals this field only when it processes the commit. The layout is that of RFC 9420, section 6.
+    let (_version, _wire_format) = <(u16, u16)>::tls_deserialize(&mut commit).ok()?;
+    <(GroupId, GroupEpoch, Sender)>::tls_deserialize(&mut commit).ok()?;
+    CommitData::from_cbor(VLBytes::tls_deserialize(&mut commit).ok()?.as_slice()).ok()
 }
 
 fn tls_len(message: &impl openmls::prelude::tls_codec::Size) -> usize {

@@ -25,5 +25,5 @@ pub mod member;
 pub use credential::{KeyPackageInfo, RosterMember, inspect_key_package};
 pub use decision::check_decided;
 pub use error::{LeafClaimFault, LeaveFault, RoomError};
-pub use message::{MessageInfo, MessageKind, holds_tree, inspect};
+pub use message::{MessageInfo, MessageKind, commit_data, holds_tree, inspect};
 pub use observer::{Observer, ValidatedCommit};

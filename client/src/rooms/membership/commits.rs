@@ -2,8 +2,10 @@
 
 use std::collections::BTreeSet;
 
+use posthouse_crypto::room::commit_data;
+use posthouse_spec::client::delivery::WelcomeDelivery;
 use posthouse_spec::policy::{Change, Member};
-use posthouse_spec::room::{Membership, MembershipState, Role};
+use posthouse_spec::room::{Decision, Membership, MembershipState, Role};
 use posthouse_spec::{AccountId, Millis};
 
 use super::{apply, arrivals, lapsed, newcomers, rules};
@@ -149,6 +151,19 @@ async fn show(
 ) -> Result<(), ClientError> {
     let decided = memberships::of(tx.vault.db()?, &room.chat, account).await?.membership;
     apply::show(tx, room, &decided, (commit.time < decided.time.after(PROMPT_MS)).then_some(commit.by)).await
+}
+
+/// Checks whether an invitation to a successor may only carry out somebody else's decision to add an account.
+pub(crate) fn may_repeat_addition(
+    welcome: &WelcomeDelivery,
+    decision: &Decision,
+    account: &AccountId,
+) -> bool {
+    let stated = commit_data(&welcome.decided.commit).and_then(|data| data.memberships).unwrap_or_default();
+    welcome.claim.peek().is_ok_and(|claim| claim.continues.is_some())
+        && stated
+            .iter()
+            .any(|added| added.account == *account && decision.time >= Some(added.time.after(PROMPT_MS)))
 }
 
 fn leaf_of<'a>(leaves: &'a [Member], account: &AccountId) -> Option<&'a Member> {
