@@ -8,7 +8,7 @@ use posthouse_spec::room::{Role, RoomContext};
 
 use super::client_tx::ClientTx;
 use super::membership::left_behind;
-use super::owners;
+use super::{owners, readmission};
 use crate::error::ClientError;
 use crate::model::right::Right;
 use crate::vault::messages::unattributed::Unattributed;
@@ -24,6 +24,12 @@ pub(super) async fn admit(
     let sender = &message.account;
     // If they are still awaited, their relay is back.
     tx.work |= !changes::hasten_carried(tx.vault.db()?, sender).await?.is_empty();
+    for owner in owners::left_behind(tx.vault.db()?, room).await? {
+        if owner.home == message.home {
+            tx.work |= !changes::hasten_carried(tx.vault.db()?, &owner.account).await?.is_empty();
+            readmission::plan_move_for_owner(tx, &room.current).await?;
+        }
+    }
     let db = tx.vault.db()?;
     let is_by_member = memberships::belongs(db, room, sender).await?
         || memberships::of(db, &room.chat, sender).await?.has_ended_after(message.received)
@@ -62,10 +68,7 @@ pub(super) async fn context_for(
         Right::Write(then.policy.write),
         Right::Change(then.policy.change),
     ] {
-        if decided_rights::find(db, &room.chat, former)
-            .await?
-            .is_some_and(|latest| message.received < latest.time && latest.right.is_stricter_than(former))
-        {
+        if decided_rights::is_restricted_after(db, &room.chat, former, message.received).await? {
             context = former.set_in(context);
         }
     }

@@ -28,6 +28,8 @@ const CLAIM_WAIT_MS: u64 = 15_000;
 const NEWS_WAIT_MS: u64 = 30_000;
 /// Time that an owner has to answer the offer of a successor, milliseconds.
 const ANSWER_WAIT_MS: u64 = 3 * 60 * 1_000;
+/// Time that the founder of a successor has to invite an owner whose relay is back, milliseconds.
+const FOUNDER_WAIT_MS: u64 = 10 * 60 * 1_000;
 
 /// Checks whether members of a group who move need an admin.
 pub(crate) async fn needs_admin(db: &mut SqliteConnection, room: &RoomRow) -> Result<bool, VaultError> {
@@ -175,13 +177,28 @@ pub(crate) async fn plan_counter_move(tx: &mut ClientTx<'_>, chat: &RoomId) -> R
     Ok(())
 }
 
-/// Plans a successor of a room that seems unusable, unless one is planned. The reason is checked again when it is due.
+/// Plans a successor of a room that seems unusable. The reason is checked again when it is due.
 pub(super) async fn plan_move(tx: &mut ClientTx<'_>, room: &RoomId) -> Result<(), ClientError> {
-    if reentries::all(tx.vault.db()?).await?.iter().all(|planned| planned.room != *room)
+    plan_move_after(tx, room, NEWS_WAIT_MS).await
+}
+
+/// Plans a successor for an awaited owner whose relay is back, in case nobody who can invite them is online.
+pub(super) async fn plan_move_for_owner(tx: &mut ClientTx<'_>, room: &RoomId) -> Result<(), ClientError> {
+    let own = tx.owner.account.id();
+    if contexts::newest(tx.vault.db()?, room).await?.is_none_or(|context| context.role(&own) == Role::Owner) {
+        return Ok(());
+    }
+    plan_move_after(tx, room, FOUNDER_WAIT_MS).await
+}
+
+async fn plan_move_after(tx: &mut ClientTx<'_>, room: &RoomId, wait: u64) -> Result<(), ClientError> {
+    let planned = reentries::all(tx.vault.db()?).await?.into_iter().find(|planned| planned.room == *room);
+    // A plan for about the same time keeps its random delay, and an owner keeps the time to answer an offer.
+    if planned.is_none_or(|planned| planned.founds && planned.due > tx.now.after(wait + ANSWER_WAIT_MS))
         && let Ok((state, _)) = tx.vault.room(room)
     {
         let delay = founding_delay(state.context().role(&tx.owner.account.id()), state.members().len());
-        let due = tx.now.after(NEWS_WAIT_MS + delay);
+        let due = tx.now.after(wait + delay);
         reentries::put(tx.vault.db()?, &Reentry { room: *room, claim: None, founds: true, attempts: 1, due })
             .await?;
         tx.work = true;

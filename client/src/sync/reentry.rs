@@ -9,6 +9,7 @@ use super::emitter::Emitter;
 use crate::clock;
 use crate::context::Context;
 use crate::error::ClientError;
+use crate::identity::verification;
 use crate::model::room_summary::RoomState;
 use crate::rooms::client_tx::ClientTx;
 use crate::rooms::direct_room::DirectRoomOutcome;
@@ -110,19 +111,25 @@ async fn renew_direct(context: &Context, emitter: &Emitter, peer: &AccountId) ->
 
 /// Founds a successor of a group, or asks some members to replace this account's leaves. Returns whether nothing is left to do.
 async fn enter_group(context: &Context, emitter: &Emitter, entry: &Reentry) -> Result<bool, ClientError> {
+    let can_fetch_owner = entry.founds && reaches_missing_owner(context, &entry.room).await?;
     let mut tx = ClientTx::begin(context).await?;
     let room = match room::by_id(tx.vault.db()?, &entry.room).await?.filter(RoomRow::is_current) {
         Some(room) if room.state == RoomState::Active && entry.founds => {
             let is_split = !requests::offers(tx.vault.db()?, &room.room).await?.is_empty()
                 && owners::is_owner(tx.vault.db()?, &room.room, &context.owner.account.id()).await?;
-            let is_orphaned = owners::is_orphaned(tx.vault.db()?, &room).await?;
-            if is_orphaned && is_invited(&mut tx, &room.room).await? {
+            let lacks_owner = !owners::left_behind(tx.vault.db()?, &room).await?.is_empty();
+            let needs_owner = lacks_owner && can_fetch_owner && tx.is_live()
+                || owners::is_orphaned(tx.vault.db()?, &room).await?;
+            if needs_owner && is_invited(&mut tx, &room.room).await? {
                 return Ok(false);
             }
-            let is_needed = is_split || is_orphaned || devices::has_stranded_owner(&mut tx, &room).await?;
+            let is_needed = is_split || needs_owner || devices::has_stranded_owner(&mut tx, &room).await?;
             if !is_needed && lost_hub::is_deserted(&mut tx, &room).await? {
                 tx.commit().await?;
                 return Box::pin(replace_hub(context, emitter, &room.room)).await;
+            }
+            if !is_needed && lacks_owner {
+                return Ok(false);
             }
             is_needed.then_some(room)
         }
@@ -136,6 +143,25 @@ async fn enter_group(context: &Context, emitter: &Emitter, entry: &Reentry) -> R
     emitter.emit_all(tx.commit().await?.0).await;
     context.signals.want_work();
     Ok(room.is_none() || entry.founds)
+}
+
+/// Checks whether the relay of an owner whom the last move has left behind answers.
+async fn reaches_missing_owner(context: &Context, id: &RoomId) -> Result<bool, ClientError> {
+    let mut tx = ClientTx::begin(context).await?;
+    let Some(room) = room::by_id(tx.vault.db()?, id).await?.filter(RoomRow::is_in_use) else {
+        return Ok(false);
+    };
+    let missing = owners::left_behind(tx.vault.db()?, &room).await?;
+    tx.commit().await?;
+    for owner in missing {
+        if verification::find_account(context, &owner.account, &owner.home)
+            .await
+            .is_ok_and(|found| found.deleted.is_none())
+        {
+            return Ok(true);
+        }
+    }
+    Ok(false)
 }
 
 /// Founds a successor if the hub confirms that it has lost a room. Returns whether nothing is left to do.

@@ -227,3 +227,97 @@ fn the_followers_of_a_deleted_founder_reach_the_owner() {
         world.all_hear_each_other("olga bob cara", &group).await;
     });
 }
+
+#[test]
+fn the_followers_of_an_offline_founder_reach_the_owner() {
+    story(async |world| {
+        let group = split(world, Mover::Admin, Role::Member).await;
+        let chat = Conversation::Room(group);
+        world.say("bob", &chat, "during the outage").await;
+        world.offline("mal").await;
+        heal(world).await;
+        world.wait(300).await;
+        world.gets("olga", &chat, "during the outage").await;
+        world.online("mal").await;
+        world.all_see("olga mal bob cara", &group, "olga:owner mal:admin bob:member cara:member").await;
+        world.all_hear_each_other("olga mal bob cara", &group).await;
+    });
+}
+
+#[test]
+fn the_followers_of_an_offline_founder_wait_if_the_owners_relay_fails_again() {
+    story(async |world| {
+        let group = plan_for_the_owner(world).await;
+        world.cut("a", "b");
+        world.wait(900).await;
+        assert_eq!(world["bob"].count_lines(&Conversation::Room(group), "moved").await, 1);
+        heal(world).await;
+        world.all_hear_each_other("olga bob cara", &group).await;
+    });
+}
+
+#[test]
+fn the_followers_of_an_online_founder_do_not_move_again() {
+    story(async |world| {
+        let group = split(world, Mover::Admin, Role::Member).await;
+        heal(world).await;
+        world.wait(900).await;
+        assert_eq!(world["bob"].count_lines(&Conversation::Room(group), "moved").await, 1);
+    });
+}
+
+#[test]
+fn the_mover_is_not_named_for_somebody_elses_addition() {
+    story(async |world| {
+        world.add_people("olga@a mal@b nina@c dave@b").await;
+        let group = world.group("olga", "mal").await;
+        world.change("olga", &group, "admin", "mal").await;
+        world.offline("nina").await;
+        world.change("olga", &group, "add", "nina").await;
+        world.pass_days(32).await;
+        world.offline("olga").await;
+        world.move_group("mal", &group).await;
+        world.wait(60).await;
+        world.change("mal", &group, "add", "dave").await;
+        world.online("nina").await;
+        world.wait(60).await;
+        for (name, line) in [("nina", "somebody added you"), ("dave", "mal@b.localhost added you")] {
+            world.joins(name, &group).await;
+            let chat = Conversation::Room(world[name].id_of(&group).await);
+            assert_eq!(world[name].count_lines(&chat, line).await, 1, "{line}");
+        }
+    });
+}
+
+/// Olga's relay is back, and Bob has planned to move the group for her.
+async fn plan_for_the_owner(world: &mut World) -> RoomId {
+    let group = split(world, Mover::Admin, Role::Member).await;
+    world.offline("mal").await;
+    world.restore_links();
+    world.wait(400).await;
+    group
+}
+
+#[test]
+fn a_follower_reads_the_mailbox_before_moving_for_the_owner() {
+    story(async |world| {
+        let chat = Conversation::Room(plan_for_the_owner(world).await);
+        world.offline("bob").await;
+        world.online("mal").await;
+        world.wait(900).await;
+        world.online("bob").await;
+        world.wait(300).await;
+        assert_eq!(world["bob"].count_lines(&chat, "moved").await, 1);
+    });
+}
+
+#[test]
+fn nobody_moves_for_a_deleted_owner() {
+    story(async |world| {
+        let chat = Conversation::Room(plan_for_the_owner(world).await);
+        world.offline("olga").await;
+        world.operate("a", "accounts delete olga --yes").await;
+        world.wait(900).await;
+        assert_eq!(world["bob"].count_lines(&chat, "moved").await, 1);
+    });
+}

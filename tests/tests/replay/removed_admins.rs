@@ -1,6 +1,6 @@
 //! What an admin has done before their removal, as a device sees it that learns of the removal first.
 
-use posthouse_client::{Conversation, RoomChange, RoomState};
+use posthouse_client::{Conversation, OldDevices, RoomChange, RoomState};
 use posthouse_spec::RoomId;
 use posthouse_spec::room::Role;
 
@@ -268,5 +268,39 @@ fn an_edit_from_before_the_demotion_counts_although_its_room_is_a_former_one() {
         for room in 0..3 {
             world.gets("bob", &chat, &format!("at ten in room {room}")).await;
         }
+    });
+}
+
+#[test]
+fn a_deletion_from_between_the_demotion_and_the_removal_does_not_count() {
+    story(async |world| {
+        let group = group_with_admin(world).await;
+        let chat = Conversation::Room(group);
+        world.say("mal", &chat, "hello").await;
+        world.gets("bob", &chat, "hello").await;
+        world.offline("bob").await;
+        // Bob cannot attribute the messages of this new device until he reaches Mal's relay, and knows both decisions by then.
+        world.recover("mal2", "mal", OldDevices::Keep).await;
+        world.joins("mal2", &group).await;
+        for text in ["a draft", "the minutes"] {
+            world.say("cara", &chat, text).await;
+            world.gets("mal2", &chat, text).await;
+        }
+        world.cut("a", "b");
+        world.move_group("olga", &group).await;
+        for (text, decision) in [("a draft", "member"), ("the minutes", "remove")] {
+            let post = world["mal2"].find(&chat, text).await.expect("he has it");
+            world["mal2"].client.delete(post.local).await.expect("he takes himself for an admin");
+            world.wait(60).await;
+            world.change("olga", &group, decision, "mal").await;
+            world.wait(60).await;
+        }
+        world.cut("b", "c");
+        world.online("bob").await;
+        world.wait(60).await;
+        world.restore_links();
+        world.wait(600).await;
+        assert!(!world["bob"].has_anywhere("a draft").await);
+        assert!(world["bob"].has_anywhere("the minutes").await);
     });
 }

@@ -61,6 +61,7 @@ const MIGRATIONS: &[(i64, &str, &str)] = &[
     (44, "staying behind", include_str!("../../../migrations/0044_staying_behind.sql")),
     (45, "left out", include_str!("../../../migrations/0045_left_out.sql")),
     (46, "removal times", include_str!("../../../migrations/0046_removal_times.sql")),
+    (47, "right times", include_str!("../../../migrations/0047_right_times.sql")),
 ];
 
 /// The table of applied migrations, in the format of sqlx, by which earlier versions recognise a newer vault.

@@ -77,25 +77,42 @@ pub(crate) async fn find(
     query.fetch_optional(db).await?.as_ref().map(read).transpose()
 }
 
+/// Checks whether the subject of `right` has got a stricter value after `time`. A decision that confirms the value is no change.
+pub(crate) async fn is_restricted_after(
+    db: &mut SqliteConnection,
+    chat: &RoomId,
+    right: Right,
+    time: Millis,
+) -> Result<bool, VaultError> {
+    let query = sql::query("SELECT * FROM decided_rights WHERE chat = ? AND subject = ? AND since > ?");
+    let query = query.bind(chat.as_bytes().as_slice()).bind(right.subject()).bind(int(time.0));
+    let latest = query.fetch_optional(db).await?.as_ref().map(read).transpose()?;
+    Ok(latest.is_some_and(|latest| latest.right.is_stricter_than(right)))
+}
+
 pub(crate) async fn put(
     db: &mut SqliteConnection,
     chat: &RoomId,
     decided: &DecidedRight,
 ) -> Result<(), VaultError> {
     let (commit, author) = (decided.commit.as_ref(), decided.author.as_ref());
-    sql::query("INSERT OR REPLACE INTO decided_rights VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)")
-        .bind(chat.as_bytes().as_slice())
-        .bind(decided.right.subject())
-        .bind(json_column(&Some(decided.right))?)
-        .bind(int(decided.time.0))
-        .bind(commit.map(|commit| commit.room.as_bytes().as_slice()))
-        .bind(commit.map(|commit| int(commit.epoch.0)))
-        .bind(commit.map(|commit| int(commit.time.0)))
-        .bind(author.map(|(account, _)| account.as_bytes().as_slice()))
-        .bind(author.map(|(_, device)| device.as_bytes().as_slice()))
-        .bind(decided.is_missed)
-        .execute(db)
-        .await?;
+    sql::query(
+        "INSERT OR REPLACE INTO decided_rights VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10, coalesce(
+             (SELECT min(since, ?4) FROM decided_rights
+              WHERE chat = ?1 AND subject = ?2 AND change = ?3 AND committed IS ?7), ?4))",
+    )
+    .bind(chat.as_bytes().as_slice())
+    .bind(decided.right.subject())
+    .bind(json_column(&Some(decided.right))?)
+    .bind(int(decided.time.0))
+    .bind(commit.map(|commit| commit.room.as_bytes().as_slice()))
+    .bind(commit.map(|commit| int(commit.epoch.0)))
+    .bind(commit.map(|commit| int(commit.time.0)))
+    .bind(author.map(|(account, _)| account.as_bytes().as_slice()))
+    .bind(author.map(|(_, device)| device.as_bytes().as_slice()))
+    .bind(decided.is_missed)
+    .execute(db)
+    .await?;
     Ok(())
 }
 
