@@ -255,7 +255,8 @@ impl Recipient {
     }
 }
 
-/// Returns the other members of a room. Their delivery state is loaded for the messages whose local ids are in `among`.
+/// Returns the other members of a chat, also those who have not arrived after a move. Their delivery state is loaded for the messages
+/// whose local ids are in `among`.
 pub(crate) async fn recipients(
     db: &mut SqliteConnection,
     own: &AccountId,
@@ -267,11 +268,13 @@ pub(crate) async fn recipients(
         "SELECT n.account AS account, c.alias AS alias, coalesce(a.since, 0) AS since,
              coalesce(h.delivered, 0) AS delivered, coalesce(h.read, 0) AS read,
              coalesce(e.delivered, 0) AS delivered_elsewhere, coalesce(e.read, 0) AS read_elsewhere
-         FROM members n LEFT JOIN contacts c ON c.account = n.account
+         FROM (SELECT account FROM members WHERE room = (SELECT coalesce(current, room) FROM rooms WHERE room = ?1)
+               UNION SELECT account FROM awaited_members WHERE chat = ?1) n
+             LEFT JOIN contacts c ON c.account = n.account
              LEFT JOIN arrivals a ON a.room = ?1 AND a.account = n.account
              LEFT JOIN receipts h ON h.room = ?1 AND h.account = n.account AND h.elsewhere = 0
              LEFT JOIN receipts e ON e.room = ?1 AND e.account = n.account AND e.elsewhere = 1
-         WHERE n.room = (SELECT coalesce(current, room) FROM rooms WHERE room = ?1) AND n.account <> ?2
+         WHERE n.account <> ?2
          ORDER BY c.alias IS NULL, c.alias, n.account",
     )
     .bind(room.as_bytes().as_slice())
