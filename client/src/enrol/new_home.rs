@@ -61,7 +61,7 @@ pub(super) async fn enter(context: &Context, home: NewHome) -> Result<(), Client
     let (from, to) = (context.owner.alias.clone(), claim.peek().map_err(unfit)?.alias);
     let (account, now) = (home.account.id(), clock::now());
     let mut tx = context.vault.begin().await?;
-    own_move::restore_rosters(tx.db()?).await?;
+    own_move::restore_rosters(tx.db()?, None).await?;
     let entries = plan_reentries(&mut tx, &context.owner, &home).await?;
     tell_inviters(tx.db()?, &context.owner, &home).await?;
     tx.forget_keys();

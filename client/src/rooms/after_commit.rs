@@ -160,8 +160,7 @@ pub(crate) async fn handle(
         members::remove_leaving(tx.vault.db()?, &room.room, gone).await?;
     }
     let brings_member = change.adds.iter().any(|added| {
-        known.accounts.contains(&added.account)
-            && (!change.removes.is_empty() || !before.accounts.contains(&added.account))
+        known.accounts.contains(&added.account) && (!change.removes.is_empty() || added.account != by)
     });
     if brings_member
         && room.chat != room.room
@@ -169,7 +168,7 @@ pub(crate) async fn handle(
         && by != tx.owner.account.id()
     {
         // The member may not have followed yet, and may know too little to trust the committer, even one who is an owner by now.
-        leaf_renewal::schedule(tx, &room.room, 0).await?;
+        leaf_renewal::schedule(tx, &room.room, after.context.admins.len()).await?;
         tx.work = true;
     }
     if is_own {
@@ -201,7 +200,7 @@ async fn follow_members(
     change: &Change,
     time: EventTime,
 ) -> Result<(), ClientError> {
-    membership::commits::admit_earlier_members(tx, room, change).await?;
+    membership::commits::admit_earlier_members(tx, room, &change.adds).await?;
     let audience = sent_counts::audience(tx.vault.db()?, &room.room).await?;
     let awaited = awaited_members::all(tx.vault.db()?, &room.chat).await?;
     let is_back = |added: &Member| {
@@ -307,7 +306,14 @@ pub(super) async fn report_differences(
     // A founder who is an owner only until the owners have arrived is no news.
     let is_acting =
         snapshots[1].context.owners.len() > 1 && snapshots[1].context.role(&founder) == Role::Owner;
+    let decided = owners::as_decided(tx.vault.db()?, &from.room, snapshots[0].context.clone()).await?;
     let is_news = |told: &RoomEvent| match told {
+        // Nor is it news that the previous founder no longer acts as an owner.
+        RoomEvent::Role { account, role, .. }
+            if decided.role(account) == *role && snapshots[0].accounts.contains(account) =>
+        {
+            false
+        }
         RoomEvent::Role { account, .. } => !is_acting || *account != founder,
         // The founder has missed the ban, and its author repeats it.
         RoomEvent::Unbanned { .. } => false,

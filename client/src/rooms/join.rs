@@ -149,7 +149,9 @@ pub(crate) async fn join(
         drop_unpublished_room(tx, peer).await?;
     } else if !further && request.continues.is_none() && !is_readmitted {
         let by = request.account;
-        let is_author = !membership::commits::may_repeat_addition(welcome, decision, &own);
+        // A former member is back only because of the inviter.
+        let is_author = chat_before.is_some() && !was_member
+            || !membership::commits::may_repeat_addition(welcome, decision, &own);
         let told = RoomEvent::Added { by: is_author.then_some(by), accounts: vec![own] };
         let time = EventTime::At { time: order::believed(decision.time, welcome.received), id: None };
         room_events::put(tx, &room.room, Some(by), &told, time).await?;

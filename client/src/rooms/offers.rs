@@ -16,7 +16,7 @@ use super::succession_rules::GroupState;
 use super::{devices, lineage, owners, returns, succession_rules, team_rule, welcome};
 use crate::error::ClientError;
 use crate::model::room_summary::RoomState;
-use crate::vault::account::records;
+use crate::vault::account::{own_move, records};
 use crate::vault::messages::deferred;
 use crate::vault::people::requests;
 use crate::vault::people::requests::{Answer, RequestRow};
@@ -127,6 +127,7 @@ pub(crate) async fn judge(
             Verdict::Ask(known, BTreeMap::new())
         });
     }
+    recall_members(tx, &current, &room).await?;
     let role = role_of(tx, &current, &previous, &inviter).await?;
     succession.role = role.unwrap_or(Role::Member);
     if succession.role < Role::Owner
@@ -146,6 +147,19 @@ pub(crate) async fn judge(
         }
         Some(members) => Verdict::Ask(succession, members),
     })
+}
+
+/// Lets a recovered device judge by the members in its backup, if the account has entered the successor before. Otherwise the inviter may
+/// have been removed since the backup, and the user is asked.
+async fn recall_members(
+    tx: &mut ClientTx<'_>,
+    current: &RoomRow,
+    successor: &Observer,
+) -> Result<(), ClientError> {
+    if current.state == RoomState::Broken && welcome::has_entered(successor, &tx.owner.account.now()) {
+        own_move::restore_rosters(tx.vault.db()?, Some(&current.room)).await?;
+    }
+    Ok(())
 }
 
 /// Takes the requests for successors again that came while the account was out of a group, if a member would follow them without a

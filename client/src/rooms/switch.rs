@@ -89,12 +89,15 @@ async fn switch(
         membership::left_behind::send_cards(tx, &RoomRow { current: to.room, ..from.clone() }).await?;
     }
     memberships::set_may_return(tx.vault.db()?, &to.chat, None, true).await?;
-    note_newcomers(tx, from, to).await?;
-    let awaited = awaited_members::all(tx.vault.db()?, &to.chat).await?;
+    let mut awaited = note_newcomers(tx, from, to).await?;
+    awaited.extend(awaited_members::all(tx.vault.db()?, &to.chat).await?);
     // A device from a backup would await, and invite, people who were removed since.
     let is_outdated = to.first_epoch.0 > 0 && lineage::is_new_device(tx, from).await?;
     if !is_withdrawn && !is_outdated {
         awaited_members::inherit(tx.vault.db()?, &to.chat, &from.room, &to.room).await?;
+        if let Some(left) = left.filter(|_| has_lost) {
+            await_stragglers(tx, to, &from.room, &left.previous).await?;
+        }
     }
     if is_withdrawn {
         decided_rights::forget(tx.vault.db()?, &to.chat, None).await?;
@@ -155,6 +158,32 @@ async fn switch(
     room_events::emit_room_changed(tx, to).await
 }
 
+/// Awaits members from the room `before` a loser, if both have lost and the members have entered only the first. An invitation names just
+/// one room that has lost, and a newcomer knows no other.
+async fn await_stragglers(
+    tx: &mut ClientTx<'_>,
+    to: &RoomRow,
+    loser: &RoomId,
+    before: &RoomId,
+) -> Result<(), ClientError> {
+    if *before == to.room || successors::ancestors(tx.vault.db()?, &to.room).await?.contains(before) {
+        return Ok(());
+    }
+    let mut entered = |room: &RoomId| -> BTreeSet<AccountId> {
+        let Ok((state, _)) = tx.vault.room(room) else { return BTreeSet::new() };
+        let leaves = state.members().into_iter().map(|leaf| leaf.member);
+        leaves.filter(|leaf| state.has_acted(leaf.leaf)).map(|leaf| leaf.account).collect()
+    };
+    let stragglers = &entered(before) - &entered(loser);
+    for account in stragglers {
+        if let Some(mut awaited) = awaited_members::find(tx.vault.db()?, &to.chat, &account).await? {
+            awaited.room = *before;
+            awaited_members::put(tx.vault.db()?, &to.chat, &awaited).await?;
+        }
+    }
+    Ok(())
+}
+
 /// Checks whether the recorded founder of a room has its first leaf. Otherwise the record may only name the inviter.
 fn has_founders_leaf(tx: &mut ClientTx<'_>, room: &RoomRow, recorded: &AccountId) -> bool {
     // A device from a backup may have no state of the room yet.
@@ -209,19 +238,32 @@ async fn lift_lost_removals(tx: &mut ClientTx<'_>, from: &RoomRow, to: &RoomRow)
     Ok(())
 }
 
-/// Records who has joined the group in a room that this device was not in. Its earlier messages were not for them.
-async fn note_newcomers(tx: &mut ClientTx<'_>, from: &RoomRow, to: &RoomRow) -> Result<(), ClientError> {
+/// Records who has joined the group in a room that this device was not in. Its earlier messages were not for them. Returns those who only
+/// seem new, because they have been members for longer than this account.
+async fn note_newcomers(
+    tx: &mut ClientTx<'_>,
+    from: &RoomRow,
+    to: &RoomRow,
+) -> Result<Vec<AccountId>, ClientError> {
+    let leaves = tx.vault.room(&to.room).map(|(state, _)| state.members()).unwrap_or_default();
+    let leaves: Vec<_> = leaves.into_iter().map(|leaf| leaf.member).collect();
+    let earlier = membership::commits::admit_earlier_members(tx, from, &leaves).await?;
+    if let Some(account) = earlier.first().copied() {
+        let notice = ChatNotice::Arrived { account, others: earlier.len() as u64 - 1 };
+        room_events::put_notice(tx, &to.room, notice).await?;
+    }
     let known: BTreeSet<_> = members::select(tx.vault.db()?, &from.room, Some(&to.chat))
         .await?
         .iter()
         .map(|member| member.row.account)
+        .chain(earlier.iter().copied())
         .collect();
-    // A device from a backup knows no members.
+    // A device from a backup may know no members.
     if known.contains(&tx.owner.account.id()) {
         let present =
             members::list(tx.vault.db()?, &to.room).await?.into_iter().map(|member| member.row.account);
         membership::newcomers::note(tx, to, present.filter(|account| !known.contains(account)).collect())
             .await?;
     }
-    Ok(())
+    Ok(Vec::from_iter(earlier))
 }

@@ -36,8 +36,11 @@ pub(crate) async fn take(tx: &mut ClientTx<'_>, welcome: &WelcomeDelivery) -> Re
         Some(before) => is_replaced(tx.vault.db()?, before, welcome).await?,
         None => false,
     };
-    if here.as_ref().is_some_and(|room| room.is_in_use()) || before.is_some() && !is_void {
+    if here.as_ref().is_some_and(|room| room.is_in_use()) {
         return Ok(());
+    }
+    if let Some(before) = before.filter(|_| !is_void) {
+        return accept_if_added_again(tx, &before, welcome).await;
     }
     let claim = match check(tx, welcome) {
         Ok(claim) => claim,
@@ -143,13 +146,44 @@ async fn is_replaced(
     {
         return Ok(false);
     }
+    Ok(is_later(new, &old))
+}
+
+/// Checks whether an invitation is to a later epoch at the same hub.
+fn is_later(new: &WelcomeDelivery, old: &WelcomeDelivery) -> bool {
     let (Ok(old), Ok(new)) =
         (Observer::from_group_info(&old.group_info), Observer::from_group_info(&new.group_info))
     else {
-        return Ok(false);
+        return false;
     };
-    Ok(new.epoch() > old.epoch()
-        && new.context().ordering.leader.domain == old.context().ordering.leader.domain)
+    new.epoch() > old.epoch() && new.context().ordering.leader.domain == old.context().ordering.leader.domain
+}
+
+/// Accepts the mover's open invitation if a contact adds this removed account to the same room. The new invitation does not replace it,
+/// because only the stored one opens the messages from before the removal.
+async fn accept_if_added_again(
+    tx: &mut ClientTx<'_>,
+    stored: &RequestRow,
+    new: &WelcomeDelivery,
+) -> Result<(), ClientError> {
+    let (Ok(claim), Ok(room)) = (check(tx, new), Observer::from_group_info(&new.group_info)) else {
+        return Ok(());
+    };
+    let second = RequestRow { account: claim.claimant, alias: claim.alias.clone(), ..stored.clone() };
+    let db = tx.vault.db()?;
+    if stored.answer == Answer::Asking
+        && second.account != stored.account
+        && room.signer(&new.group_info).is_some_and(|by| by.device == claim.device)
+        && let Some(succession) = successors::find(db, &stored.room).await?
+        && room::current(db, &succession.previous).await?.is_some_and(|chat| chat.state == RoomState::Removed)
+        && requests::welcome(db, &stored.room).await?.is_some_and(|old| is_later(new, &old))
+        && contacts::alias_and_standing(db, &second.account).await?.1 == Relationship::Contact
+        && is_of_contact(tx, &second, new).await?
+    {
+        requests::set_continues(tx.vault.db()?, &stored.room, None, Answer::Accepted).await?;
+        tx.work = true;
+    }
+    Ok(())
 }
 
 /// Checks whether an invitation can be to a room that this device knows.
@@ -262,7 +296,12 @@ async fn was_member(
             && known.kind == context.kind
             && known.hub == context.ordering.leader.domain
     });
-    Ok(known || own_leaves(room, own).iter().any(|leaf| room.has_acted(leaf.member.leaf)))
+    Ok(known || has_entered(room, own))
+}
+
+/// Checks whether a device of this account has made a commit in a room.
+pub(super) fn has_entered(room: &Observer, own: &Account) -> bool {
+    own_leaves(room, own).iter().any(|leaf| room.has_acted(leaf.member.leaf))
 }
 
 /// Returns the leaves that devices of this account have signed.

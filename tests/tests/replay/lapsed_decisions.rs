@@ -238,6 +238,7 @@ fn the_followers_of_an_offline_founder_reach_the_owner() {
         heal(world).await;
         world.wait(300).await;
         world.gets("olga", &chat, "during the outage").await;
+        assert_eq!(world["bob"].count_lines(&chat, "an admin").await, 1);
         world.online("mal").await;
         world.all_see("olga mal bob cara", &group, "olga:owner mal:admin bob:member cara:member").await;
         world.all_hear_each_other("olga mal bob cara", &group).await;

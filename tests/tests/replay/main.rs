@@ -16,6 +16,7 @@ mod lives;
 mod lost_removals;
 mod memberships;
 mod missed_changes;
+mod missed_moves;
 mod moves;
 mod newcomers;
 mod outages;

@@ -115,20 +115,19 @@ pub(crate) async fn take(
     apply::enforce(tx, room).await
 }
 
-/// Lets members who arrive late in a successor ask for the messages of a newcomer, who knows them only from a statement.
+/// Lets members who arrive late in a successor ask for the messages of a newcomer, who knows them only from a statement. Returns them.
 pub(crate) async fn admit_earlier_members(
     tx: &mut ClientTx<'_>,
     room: &RoomRow,
-    change: &Change,
-) -> Result<(), ClientError> {
-    let db = tx.vault.db()?;
-    if change.adds.is_empty() || !room.is_current() || claimed_ancestors::of(db, &room.chat).await?.is_empty()
-    {
-        return Ok(());
+    arriving: &[Member],
+) -> Result<BTreeSet<AccountId>, ClientError> {
+    let (db, mut earlier) = (tx.vault.db()?, BTreeSet::new());
+    if arriving.is_empty() || !room.is_current() || claimed_ancestors::of(db, &room.chat).await?.is_empty() {
+        return Ok(earlier);
     }
     let joined = room::created(db, &room.chat).await?;
     let joined = tx.relay_time(joined);
-    for leaf in &change.adds {
+    for leaf in arriving {
         let known = memberships::of(tx.vault.db()?, &room.chat, &leaf.account).await?;
         // The date in the commit is no evidence, because a first addition may have waited for a relay.
         if known.source.is_some()
@@ -137,9 +136,10 @@ pub(crate) async fn admit_earlier_members(
             && !memberships::belongs(tx.vault.db()?, room, &leaf.account).await?
         {
             sent_counts::add_from_start(tx.vault.db()?, &room.room, &leaf.device).await?;
+            earlier.insert(leaf.account);
         }
     }
-    Ok(())
+    Ok(earlier)
 }
 
 /// Adds the line for a decision in a former room about somebody who is not in the current one.

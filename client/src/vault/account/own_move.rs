@@ -1,9 +1,9 @@
 //! What the vault stores before, and changes during, a move of its own account.
 
 use posthouse_crypto::Account;
-use posthouse_spec::Alias;
 use posthouse_spec::account::Chain;
 use posthouse_spec::cbor::Cbor as _;
+use posthouse_spec::{Alias, RoomId};
 
 use crate::error::VaultError;
 use crate::vault::account::owner;
@@ -50,16 +50,20 @@ pub(crate) async fn keep_rosters(db: &mut SqliteConnection) -> Result<(), VaultE
     Ok(())
 }
 
-/// Takes the members and contexts of the groups from that table, where the vault has no newer ones.
-pub(crate) async fn restore_rosters(db: &mut SqliteConnection) -> Result<(), VaultError> {
-    sql::query(
+/// Takes the members and context of one group, or of all, from that table, where the vault has no newer ones.
+pub(crate) async fn restore_rosters(
+    db: &mut SqliteConnection,
+    room: Option<&RoomId>,
+) -> Result<(), VaultError> {
+    for statement in [
         "INSERT OR IGNORE INTO members SELECT room, unhex(value ->> 0), value ->> 1, value ->> 2, value ->> 3
-         FROM rosters, json_each(rosters.members) WHERE room NOT IN (SELECT room FROM contexts)",
-    )
-    .execute(&mut *db)
-    .await?;
-    sql::query("INSERT INTO contexts SELECT room, epoch, context FROM rosters WHERE room NOT IN (SELECT room FROM contexts)")
-        .execute(db).await?;
+         FROM rosters, json_each(rosters.members)
+         WHERE room = coalesce(?, room) AND room NOT IN (SELECT room FROM contexts)",
+        "INSERT INTO contexts SELECT room, epoch, context FROM rosters
+         WHERE room = coalesce(?, room) AND room NOT IN (SELECT room FROM contexts)",
+    ] {
+        sql::query(statement).bind(room.map(|room| room.as_bytes().as_slice())).execute(&mut *db).await?;
+    }
     Ok(())
 }
 

@@ -193,6 +193,15 @@ impl World {
         self.add_device(name, client, words).await;
     }
 
+    /// Replaces a lost device with one that starts from its backup.
+    pub(crate) async fn recover_from_backup(&mut self, name: &str, of: &str, old: OldDevices) {
+        let (profile, unlock) = Device::vault(name);
+        Client::restore_backup(&profile, unlock, &self[of].backup(), &self[of].words)
+            .await
+            .expect("a backup");
+        self.recover(name, of, old).await;
+    }
+
     pub(crate) async fn revoke(&self, by: &str, name: &str) {
         let device = self[name].client.whoami().await.expect("an account").device.to_string();
         self[by].client.revoke_device(&device, Some(&self[by].words)).await.expect("a device of the account");
