@@ -506,6 +506,9 @@ body! {
         /// The signature key of the device's leaf, if it is on the roster.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         leaf_key: Option<Base64>,
+        /// Whether the relay is in a later epoch, in which the account has no leaf.
+        #[serde(default)]
+        membership_ended: bool,
     }
     /// A member of a room.
     RosterAccount {

@@ -29,12 +29,20 @@ impl RoomService {
         theirs: &CompareRequest,
     ) -> Result<CompareResponse, RoomRefused> {
         let mut cached = self.inner.observers.lock(room).await;
-        let mut answer =
-            CompareResponse { known: false, kept: Some(Epoch(0)), members: Vec::new(), leaf_key: None };
+        let mut answer = CompareResponse {
+            known: false,
+            kept: Some(Epoch(0)),
+            members: Vec::new(),
+            leaf_key: None,
+            membership_ended: false,
+        };
         let Some(row) = self.inner.store.room(room).await? else { return Ok(answer) };
         answer.known = row.active;
         answer.kept = self.kept_epoch(room, row.epoch, theirs).await?;
-        if !row.active || !self.inner.store.roster(room, row.epoch).await?.has(&who, &self.inner.own) {
+        let roster = self.inner.store.roster(room, row.epoch).await?;
+        answer.membership_ended =
+            theirs.epoch < row.epoch && roster.entries().all(|entry| entry.account != who.account);
+        if !row.active || !roster.has(&who, &self.inner.own) {
             return Ok(answer);
         }
         if answer.kept.is_some() {
