@@ -292,7 +292,9 @@ impl ChatNotice {
             Self::GroupMoved { hub, .. } => format!("{who} moved this group to {hub}"),
             Self::HubChanged { hub } => format!("this group has moved to {hub}"),
             Self::MoveOffered { hub, .. } => {
-                format!("{who} wants to continue this group at {hub}, and may become an owner")
+                format!(
+                    "{who} invites you to continue this group at {hub}, where the members and owners may differ"
+                )
             }
             Self::RemovedIsBack { .. } => format!(
                 "{who} was removed, but can still read this group because of a move; nothing is sent until an admin removes them, or you agree"

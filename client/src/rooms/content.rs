@@ -13,8 +13,9 @@ use super::authorship::Authorship;
 use super::client_tx::ClientTx;
 use super::{
     authorship, bans, chain_news, clearing, counts, device_room, device_room_history, devices, facts,
-    former_rooms, introduction, leaving, lost_messages, membership, message_actions, notes, owners, profile,
-    readmission, rights, room_events, slots, team_choice, team_leavers, timers, twin_chats, undecrypted,
+    former_rooms, introduction, leaving, lost_messages, membership, message_actions, notes, owners,
+    postponed, profile, readmission, rights, room_events, slots, team_choice, team_leavers, timers,
+    twin_chats, undecrypted,
 };
 use crate::error::ClientError;
 use crate::model::body::MessageBody;
@@ -28,10 +29,12 @@ use crate::vault::people::contacts::Relationship;
 use crate::vault::people::suspensions;
 use crate::vault::people::{contacts, wanted_chains};
 use crate::vault::rooms::room::RoomRow;
-use crate::vault::rooms::{expected_arrivals, room};
+use crate::vault::rooms::{expected_arrivals, memberships, room};
 
 /// Opened messages of one room that wait for a chain, items.
 const MAX_UNATTRIBUTED: u64 = 1_000;
+/// The share of them that postponed messages may take.
+const MAX_POSTPONED: u64 = MAX_UNATTRIBUTED / 2;
 
 /// What is said of a message of a device that its account does not have.
 const UNLISTED: &str = "a message of a device that is not on its account's list; who wrote it is not known";
@@ -68,7 +71,7 @@ pub(crate) async fn take(
             wanted_chains::want(tx.vault.db()?, &message.account, &message.home).await?;
             tx.work = true;
         }
-        return store(tx, room, &message).await;
+        return store_or_postpone(tx, room, &message).await;
     }
     let (_, standing) = contacts::alias_and_standing(tx.vault.db()?, &message.account).await?;
     if standing == Relationship::Blocked {
@@ -101,7 +104,7 @@ pub(crate) async fn attribute(
         let Some(mut room) = room::by_id(tx.vault.db()?, &message.room).await? else { continue };
         let reason = match (authorship::of_message(tx, &message, chain.as_deref()).await?, why) {
             (Authorship::Confirmed, _) => {
-                store(tx, &mut room, &message).await?;
+                store_or_postpone(tx, &mut room, &message).await?;
                 continue;
             }
             (Authorship::Revoked, _) => REVOKED.to_owned(),
@@ -111,6 +114,48 @@ pub(crate) async fn attribute(
             (Authorship::Unlisted, None) => UNLISTED.to_owned(),
         };
         refuse(tx, &room, &message, &reason).await?;
+    }
+    Ok(())
+}
+
+async fn store_or_postpone(
+    tx: &mut ClientTx<'_>,
+    room: &mut RoomRow,
+    message: &Unattributed,
+) -> Result<(), ClientError> {
+    if room.is_group()
+        && let Ok(content) = MimiContent::from_cbor(&message.content)
+        && (postponed::is_deletion(&content)
+            || room.is_current() && postponed::is_removal_of(&content, &tx.owner.account.id()))
+        && postponed::is_judging(tx.vault.db()?, &room.room).await?
+        && unattributed::count(tx.vault.db()?, &room.room).await? < MAX_POSTPONED
+    {
+        // The author's next message would otherwise show a gap.
+        if let Ok(Extras { count: Some(count), .. }) = content.extras() {
+            counts::take(tx, room, message, &count).await?;
+        }
+        tx.work = true;
+        return Ok(unattributed::postpone(tx.vault.db()?, message).await?);
+    }
+    store(tx, room, message).await
+}
+
+/// Processes the [`postponed`] messages that need not wait any longer.
+pub(crate) async fn resume(tx: &mut ClientTx<'_>) -> Result<(), ClientError> {
+    for id in postponed::due(tx.vault.db()?).await? {
+        for message in unattributed::take_postponed(tx.vault.db()?, &id).await? {
+            let (db, own) = (tx.vault.db()?, tx.owner.account.id());
+            let chat = room::chat_id(db, &id).await?;
+            let entered = memberships::of(db, &chat, &own).await?.membership.time;
+            // The successor that the device has entered meanwhile may know nothing of a later removal.
+            let closes = MimiContent::from_cbor(&message.content).is_ok_and(|content| {
+                postponed::is_removal_of(&content, &own) && entered < stated_at(&message, &content)
+            });
+            let room = if closes { room::current(db, &id).await? } else { room::by_id(db, &id).await? };
+            if let Some(mut room) = room {
+                Box::pin(store(tx, &mut room, &message)).await?;
+            }
+        }
     }
     Ok(())
 }

@@ -8,7 +8,7 @@ use posthouse_spec::room::{Role, RoomContext};
 
 use super::client_tx::ClientTx;
 use super::membership::left_behind;
-use super::{owners, readmission};
+use super::{owners, postponed, readmission};
 use crate::error::ClientError;
 use crate::model::right::Right;
 use crate::vault::messages::unattributed::Unattributed;
@@ -34,8 +34,10 @@ pub(super) async fn admit(
     let is_by_member = memberships::belongs(db, room, sender).await?
         || memberships::of(db, &room.chat, sender).await?.has_ended_after(message.received)
             && has_count(message);
-    let counts =
-        is_by_member && room::by_id(db, &room.current).await?.is_some_and(|current| !current.is_over());
+    let counts = is_by_member
+        && (room::by_id(db, &room.current).await?.is_some_and(|current| !current.is_over())
+            || MimiContent::from_cbor(&message.content)
+                .is_ok_and(|content| postponed::is_deletion(&content)));
     if !counts && has_count(message) {
         left_behind::send_card(tx, room, sender, Some(message.received)).await?;
     }

@@ -16,8 +16,8 @@ use super::decrypt::{drain, drain_with};
 use super::devices::Urgency;
 use super::room_events::emit_room_changed;
 use super::{
-    after_commit, device_checks, devices, introduction, leaf_renewal, lost_messages, membership, offers,
-    returns, room_events, switch,
+    after_commit, device_checks, devices, introduction, leaf_renewal, lineage, lost_messages, membership,
+    offers, returns, room_events, switch,
 };
 use crate::error::ClientError;
 use crate::model::event::Event;
@@ -187,9 +187,7 @@ async fn record_entry(
 ) -> Result<(), ClientError> {
     let time = order::believed(decision.time, welcome.received);
     membership::apply::entered(tx, &room.chat, time).await?;
-    let (own, (state, _)) = (tx.owner.account.id(), tx.vault.room(&room.room)?);
-    let is_further_device =
-        state.members().iter().any(|leaf| leaf.member.account == own && state.has_acted(leaf.member.leaf));
+    let is_further_device = lineage::entered(tx, &room.room).contains(&tx.owner.account.id());
     if !was_member && !is_further_device {
         admissions::put(tx.vault.db()?, &room.room, time, tx.now).await?;
     }

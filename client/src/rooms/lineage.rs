@@ -1,5 +1,7 @@
 //! What a device knows about how the rooms of a group continue each other.
 
+use std::collections::BTreeSet;
+
 use posthouse_spec::room::Role;
 use posthouse_spec::{AccountId, Epoch, RoomId};
 
@@ -47,6 +49,13 @@ pub(super) async fn known_epoch(tx: &mut ClientTx<'_>, room: &RoomRow) -> Result
 pub(super) async fn is_new_device(tx: &mut ClientTx<'_>, room: &RoomRow) -> Result<bool, ClientError> {
     let devices = members::devices_since(tx.vault.db()?, &room.room, room.epoch).await?;
     Ok(room.state == RoomState::Broken && !devices.contains(&tx.owner.device.device_id()))
+}
+
+/// Returns the accounts whose devices have made a commit in a room.
+pub(super) fn entered(tx: &mut ClientTx<'_>, room: &RoomId) -> BTreeSet<AccountId> {
+    let Ok((state, _)) = tx.vault.room(room) else { return BTreeSet::new() };
+    let leaves = state.members().into_iter().map(|leaf| leaf.member);
+    leaves.filter(|leaf| state.has_acted(leaf.leaf)).map(|leaf| leaf.account).collect()
 }
 
 /// Checks whether an account has founded a room. The first leaf is the founder's.

@@ -55,6 +55,7 @@ pub(crate) mod offers;
 pub(crate) mod own_commit;
 pub(crate) mod owners;
 pub(crate) mod plan;
+pub(crate) mod postponed;
 pub(crate) mod prepare_change;
 pub(crate) mod profile;
 pub(crate) mod readmission;

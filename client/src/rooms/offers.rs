@@ -12,6 +12,7 @@ use posthouse_spec::room::{Decided, Role};
 use posthouse_spec::{AccountId, Domain, RoomId};
 
 use super::client_tx::ClientTx;
+use super::membership::recovered;
 use super::succession_rules::GroupState;
 use super::{devices, lineage, owners, returns, succession_rules, team_rule, welcome};
 use crate::error::ClientError;
@@ -65,7 +66,7 @@ pub(crate) async fn judge(
     else {
         return later_if_invited(tx, &continues.previous).await;
     };
-    let Some(current) = room::current(tx.vault.db()?, &previous).await? else {
+    let Some(mut current) = room::current(tx.vault.db()?, &previous).await? else {
         return later_if_invited(tx, &previous).await;
     };
     let (hub, founder) = (room.context().ordering.leader.domain.clone(), request.account);
@@ -91,9 +92,11 @@ pub(crate) async fn judge(
         keeps_chat: false,
         is_rival,
     };
+    if welcome::has_entered(&room, &tx.owner.account.now()) {
+        recall_members(tx, &mut current).await?;
+    }
     if current.is_over() {
-        let was_member = team_rule::homes(tx.vault.db()?, &current).await?.contains_key(&founder);
-        return Ok(if was_member { Verdict::Return(succession) } else { Verdict::Unrelated });
+        return judge_as_former_member(tx, request, &current, succession).await;
     }
     let is_own = founder == tx.owner.account.id();
     if !is_own
@@ -127,7 +130,6 @@ pub(crate) async fn judge(
             Verdict::Ask(known, BTreeMap::new())
         });
     }
-    recall_members(tx, &current, &room).await?;
     let role = role_of(tx, &current, &previous, &inviter).await?;
     succession.role = role.unwrap_or(Role::Member);
     if succession.role < Role::Owner
@@ -149,14 +151,28 @@ pub(crate) async fn judge(
     })
 }
 
-/// Lets a recovered device judge by the members in its backup, if the account has entered the successor before. Otherwise the inviter may
-/// have been removed since the backup, and the user is asked.
-async fn recall_members(
+async fn judge_as_former_member(
     tx: &mut ClientTx<'_>,
+    request: &RequestRow,
     current: &RoomRow,
-    successor: &Observer,
-) -> Result<(), ClientError> {
-    if current.state == RoomState::Broken && welcome::has_entered(successor, &tx.owner.account.now()) {
+    succession: Succession,
+) -> Result<Verdict, ClientError> {
+    let (db, own) = (tx.vault.db()?, tx.owner.account.id());
+    // A device that has missed two moves may have entered the second successor first, and have found its removal there.
+    if successors::ancestors(db, &current.room).await?.contains(&request.room)
+        && request.received < memberships::of(db, &current.chat, &own).await?.membership.time
+    {
+        return Ok(Verdict::Lost);
+    }
+    let was_member = team_rule::homes(db, current).await?.contains_key(&request.account);
+    Ok(if was_member { Verdict::Return(succession) } else { Verdict::Unrelated })
+}
+
+/// Lets a recovered device judge by the members in its backup. That is safe only if the account has entered the successor before, because
+/// the inviter may have been removed since the backup.
+async fn recall_members(tx: &mut ClientTx<'_>, current: &mut RoomRow) -> Result<(), ClientError> {
+    recovered::reopen(tx, current).await?;
+    if current.state == RoomState::Broken {
         own_move::restore_rosters(tx.vault.db()?, Some(&current.room)).await?;
     }
     Ok(())

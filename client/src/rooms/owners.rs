@@ -25,6 +25,8 @@ use crate::vault::rooms::{
 
 /// Minimum time between two attempts to step down, milliseconds.
 const RETRY_AFTER_MS: u64 = 5_000;
+/// Number of moves after which the members give an owner up. Otherwise they would take turns for ever if nobody can invite that owner.
+const MAX_MISSED_MOVES: usize = 4;
 
 /// Returns the roles and rules of a room as people have decided them. A founder who only acts as an owner has their former role, so that
 /// the next move does not make them one for good.
@@ -133,24 +135,23 @@ pub(crate) async fn is_orphaned(db: &mut SqliteConnection, room: &RoomRow) -> Re
     Ok(is_awaited)
 }
 
-/// Returns the owners whom the last move has left behind, if none has arrived. Those who were missing before that move are omitted:
-/// otherwise the members would take turns to move the group for an owner whom nobody can invite.
+/// Returns the owners whom a recent move has left behind, if none has arrived.
 pub(crate) async fn left_behind(
     db: &mut SqliteConnection,
     room: &RoomRow,
 ) -> Result<Vec<AwaitedMember>, VaultError> {
     let mut owners = Vec::new();
-    let (Some(context), Some(succession)) =
-        (decided_context(db, &room.current).await?, successors::find(db, &room.current).await?)
-    else {
-        return Ok(owners);
-    };
+    let Some(context) = decided_context(db, &room.current).await? else { return Ok(owners) };
     for owner in context.owners.iter() {
         if members::find(db, &room.current, owner).await?.is_some() {
             return Ok(Vec::new());
         }
         if let Some(awaited) = awaited_members::find(db, &room.chat, owner).await?
-            && awaited.room == succession.previous
+            && successors::followed_from(db, &room.current)
+                .await?
+                .iter()
+                .take(MAX_MISSED_MOVES)
+                .any(|left| *left == awaited.room)
             && !is_gone(db, room, owner).await?
         {
             owners.push(awaited);

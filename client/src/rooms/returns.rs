@@ -4,11 +4,11 @@ use posthouse_crypto::room::Observer;
 use posthouse_spec::client::delivery::WelcomeDelivery;
 use posthouse_spec::policy::Member;
 use posthouse_spec::room::Role;
-use posthouse_spec::{AccountId, Millis, RoomId};
+use posthouse_spec::{Millis, RoomId};
 
 use super::client_tx::ClientTx;
 use super::membership::{apply, commits, left_behind};
-use super::{after_commit, devices, leaf_renewal, owners, switch};
+use super::{after_commit, devices, leaf_renewal, lineage, owners, switch};
 use crate::error::ClientError;
 use crate::model::room_summary::RoomState;
 use crate::vault::people::requests::RequestRow;
@@ -58,7 +58,7 @@ pub(super) async fn before_joining(
         && let Ok(joined) = Observer::from_group_info(&welcome.group_info)
         && joined.members().iter().all(|leaf| leaf.member.account != succession.founder)
         && let Some(inviter) = joined.signer(&welcome.group_info)
-        && !has_entered(tx, &current, &inviter.account)
+        && !lineage::entered(tx, &current.room).contains(&inviter.account)
         && (is_closed_by_card(tx, &current)
             || outweighs_founder(tx, &current, &request.room, inviter).await?)
     {
@@ -90,15 +90,6 @@ fn is_closed_by_card(tx: &mut ClientTx<'_>, room: &RoomRow) -> bool {
 
 fn has_leaf(tx: &mut ClientTx<'_>, room: &RoomId) -> bool {
     tx.vault.room(room).is_ok_and(|(state, _)| state.own_leaf().is_some())
-}
-
-fn has_entered(tx: &mut ClientTx<'_>, room: &RoomRow, account: &AccountId) -> bool {
-    tx.vault.room(&room.room).is_ok_and(|(state, _)| {
-        state
-            .members()
-            .iter()
-            .any(|leaf| leaf.member.account == *account && state.has_acted(leaf.member.leaf))
-    })
 }
 
 /// Handles this account's removal from an [`unconfirmed`] room, if it has also joined a room of the group that lacks the founder.

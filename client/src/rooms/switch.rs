@@ -45,7 +45,8 @@ pub(super) async fn relink_as_of(
     };
     let is_set_aside = successors::is_set_aside(tx.vault.db()?, &before.room).await?;
     // Settings stay behind if the device has taken the room for a group of its own.
-    let was_apart = now.chat != now.room && profiles::find(tx.vault.db()?, &now.room).await?.is_some();
+    let was_apart = profiles::find(tx.vault.db()?, &now.room).await?.is_some() && now.chat != now.room
+        || now.chat != before.chat;
     if (is_set_aside || was_apart) && now.is_in_use() {
         sent_counts::want_marker(tx.vault.db()?, &now.room, sent_counts::Marker::Asking).await?;
     }
@@ -119,7 +120,8 @@ async fn switch(
     end_reentries(tx, from, to).await?;
     let is_merged = succession.as_ref().is_some_and(|succession| succession.keeps_chat);
     let by = succession.filter(|_| !is_withdrawn).map_or(own, |succession| succession.founder);
-    let founder = (is_withdrawn || has_founders_leaf(tx, to, &by)).then_some(by);
+    // The record of a merged chat names whoever has the first leaf, which a later member may have got.
+    let founder = (is_withdrawn || !is_merged && has_founders_leaf(tx, to, &by)).then_some(by);
     if let Some(account) =
         context.filter(|_| is_inherited).and_then(|context| context.owners.first().copied())
     {
@@ -169,12 +171,7 @@ async fn await_stragglers(
     if *before == to.room || successors::ancestors(tx.vault.db()?, &to.room).await?.contains(before) {
         return Ok(());
     }
-    let mut entered = |room: &RoomId| -> BTreeSet<AccountId> {
-        let Ok((state, _)) = tx.vault.room(room) else { return BTreeSet::new() };
-        let leaves = state.members().into_iter().map(|leaf| leaf.member);
-        leaves.filter(|leaf| state.has_acted(leaf.leaf)).map(|leaf| leaf.account).collect()
-    };
-    let stragglers = &entered(before) - &entered(loser);
+    let stragglers = &lineage::entered(tx, before) - &lineage::entered(tx, loser);
     for account in stragglers {
         if let Some(mut awaited) = awaited_members::find(tx.vault.db()?, &to.chat, &account).await? {
             awaited.room = *before;

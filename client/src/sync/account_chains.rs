@@ -8,7 +8,7 @@ use crate::identity::verification;
 use crate::identity::verification::FoundAccount;
 use crate::rooms::client_tx::ClientTx;
 use crate::rooms::devices::Urgency;
-use crate::rooms::membership::received_cards;
+use crate::rooms::membership::{received_cards, recovered};
 use crate::rooms::{chain_news, content, deleted_account, device_checks, devices};
 use crate::vault::people::wanted_chains::WantedChain;
 use crate::vault::people::{account_news, contacts, deleted_accounts, requests, wanted_chains};
@@ -77,6 +77,7 @@ pub(super) async fn fetch(
             let why = met.err().map(|error| error.to_string());
             content::attribute(&mut tx, &wanted.account, &wanted.home, why.as_deref()).await?;
             received_cards::take_waiting_cards(&mut tx, &wanted.account).await?;
+            recovered::tell_new_devices(&mut tx, &wanted.account).await?;
             if is_last_word(&mut tx, &wanted).await? {
                 // A change of a room may have waited for this chain.
                 tx.work |= foreign_devices::answered(tx.vault.db()?, &wanted.account).await?;

@@ -165,7 +165,7 @@ pub(super) async fn due<'a>(
     }));
     // The mailbox may have the invitations that seem to be lost.
     if compares && context.signals.is_caught_up() {
-        jobs.push(Job::plain(Key::Rosters, None, rosters::compare_all(context)));
+        jobs.push(Job::plain(Key::Rosters, None, rosters::compare_all(context, emitter)));
     }
     Ok(jobs)
 }

@@ -145,7 +145,7 @@ async fn enter_group(context: &Context, emitter: &Emitter, entry: &Reentry) -> R
     Ok(room.is_none() || entry.founds)
 }
 
-/// Checks whether the relay of an owner whom the last move has left behind answers.
+/// Checks whether the relay of an owner whom a recent move has left behind answers.
 async fn reaches_missing_owner(context: &Context, id: &RoomId) -> Result<bool, ClientError> {
     let mut tx = ClientTx::begin(context).await?;
     let Some(room) = room::by_id(tx.vault.db()?, id).await?.filter(RoomRow::is_in_use) else {
@@ -154,11 +154,11 @@ async fn reaches_missing_owner(context: &Context, id: &RoomId) -> Result<bool, C
     let missing = owners::left_behind(tx.vault.db()?, &room).await?;
     tx.commit().await?;
     for owner in missing {
-        if verification::find_account(context, &owner.account, &owner.home)
-            .await
-            .is_ok_and(|found| found.deleted.is_none())
-        {
-            return Ok(true);
+        match verification::find_account(context, &owner.account, &owner.home).await {
+            Ok(found) if found.deleted.is_none() => return Ok(true),
+            Ok(_) => {}
+            Err(error @ ClientError::Vault(_)) => return Err(error),
+            Err(error) => tracing::info!(room = %id, %error, "cannot reach a missing owner"),
         }
     }
     Ok(false)

@@ -59,7 +59,7 @@ pub(super) async fn is_due(db: &mut SqliteConnection, now: Millis) -> Result<boo
 }
 
 /// Compares all rooms.
-pub(super) async fn compare_all(context: &Context) -> Result<(), ClientError> {
+pub(super) async fn compare_all(context: &Context, emitter: &Emitter) -> Result<(), ClientError> {
     // This time stays if the request fails. An earlier one shows that another reason has come up meanwhile.
     let regular = clock::now().after(RETRY_MS);
     let mut tx = context.vault.begin().await?;
@@ -84,7 +84,15 @@ pub(super) async fn compare_all(context: &Context) -> Result<(), ClientError> {
             next = next.min(due);
         }
     }
+    let mut overdue = Vec::new();
     if let Some(listed) = &listed {
+        for (room, expected) in room::awaited_groups(db).await? {
+            if now < expected {
+                next = next.min(expected);
+            } else if !listed.contains_key(&room.room) {
+                overdue.push(room);
+            }
+        }
         for room in room::open_chats(db).await?.iter().filter(|room| room.state == RoomState::Active) {
             // Either this device or the relay has missed commits. The relay's log tells which.
             if listed.get(&room.room) != Some(&room.epoch) {
@@ -112,6 +120,24 @@ pub(super) async fn compare_all(context: &Context) -> Result<(), ClientError> {
     tx.commit().await?;
     for (id, epoch, attempts) in lacking {
         ask_members(context, &id, epoch, attempts).await?;
+    }
+    for room in overdue {
+        close_if_ended(context, emitter, &room).await?;
+    }
+    Ok(())
+}
+
+/// Closes a group for which this new device waits, if the account is no longer a member.
+async fn close_if_ended(context: &Context, emitter: &Emitter, room: &RoomRow) -> Result<(), ClientError> {
+    let state = CompareRequest { epoch: room.epoch, commits: Vec::new() };
+    if compare(context, &room.room, &state).await?.is_some_and(|answer| answer.membership_ended) {
+        let mut tx = ClientTx::begin(context).await?;
+        if let Some(mut room) = room::by_id(tx.vault.db()?, &room.room).await?
+            && membership::recovered::is_waiting(&mut tx, &room).await?
+        {
+            membership::recovered::close(&mut tx, &mut room).await?;
+        }
+        emitter.emit_all(tx.commit().await?.0).await;
     }
     Ok(())
 }

@@ -26,7 +26,7 @@ use crate::error::ClientError;
 use crate::identity::{first_contact, verification};
 use crate::model::event::{Event, Notice};
 use crate::rooms::client_tx::ClientTx;
-use crate::rooms::{account_changes, lost_messages, membership};
+use crate::rooms::{account_changes, content, lost_messages, membership, postponed};
 use crate::vault::account::own_move::MoveStage;
 use crate::vault::account::{former_homes, own_move};
 use crate::vault::delivery::{missing, sent_counts};
@@ -249,8 +249,8 @@ impl Worker<'_> {
         Ok((retry, waits.into_iter().flatten().min()))
     }
 
-    /// Follows news about accounts, queues markers and requests for lost messages, and names members who have not arrived. Returns when
-    /// more is due. This needs no relay, so it is also done before the requests that may wait for a dead one.
+    /// Follows news about accounts, processes postponed messages, queues markers and requests for lost messages, and names members who
+    /// have not arrived. Returns when more is due. This needs no relay, so it is also done before the requests that may wait for a dead one.
     async fn repair(&self) -> Result<Option<Millis>, ClientError> {
         let context = self.context;
         let mut reader = context.vault.read().await?;
@@ -268,12 +268,13 @@ impl Worker<'_> {
         let has_due = is_caught_up
             && (next.is_some_and(|next| next <= clock::now())
                 || !sent_counts::wanted_markers(db).await?.is_empty());
-        if !has_due && !account_news::has_any(db).await? {
+        if !has_due && !account_news::has_any(db).await? && postponed::due(db).await?.is_empty() {
             return Ok(next);
         }
         drop(reader);
         let mut tx = ClientTx::begin(context).await?;
         account_changes::follow_news(&mut tx).await?;
+        content::resume(&mut tx).await?;
         if has_due {
             lost_messages::send_due(&mut tx).await?;
             membership::arrivals::show_overdue(&mut tx).await?;

@@ -634,7 +634,7 @@ export default {
     one: '1 message from another device of yours is missing, and was requested',
     other: '{n} messages from another device of yours are missing, and were requested',
   },
-  'notice.move-offered': '{who} wants to continue this group at {hub}, and may become an owner',
+  'notice.move-offered': '{who} invites you to continue this group at {hub}, where the members and owners may differ',
   'notice.needs-admin': '{who} has moved, and waits for an admin',
   'notice.not-in-use': 'The account of {who} is not in use at present. Nobody reads messages to it.',
   'notice.ownerless': 'This group has no owner left. A member can take it over by moving it.',

@@ -1,7 +1,8 @@
 //! Members who have missed a move: because of an outage, because they were offline, or because their backup is older.
 
-use posthouse_client::{Conversation, OldDevices, RoomState};
+use posthouse_client::{Conversation, OldDevices, RoomChange, RoomState};
 use posthouse_spec::RoomId;
+use posthouse_spec::room::Role;
 
 use crate::bed::{World, story};
 
@@ -42,24 +43,161 @@ fn a_member_recovers_from_a_backup_that_is_older_than_the_move() {
     story(async |world| recover_after_a_move(world, "bob", OldDevices::Keep).await);
 }
 
+/// Replaces a lost device with one whose backup still has the group.
+async fn recover_as_a_former_member(world: &mut World, name: &str, group: RoomId) {
+    world.wait(900).await;
+    world.offline(name).await;
+    world.recover_from_backup("phone", name, OldDevices::Revoke).await;
+    world
+        .until("the group is closed", async || world["phone"].state(&group).await == Some(RoomState::Removed))
+        .await;
+    world.change("olga", &group, "add", "phone").await;
+    world.joins("phone", &group).await;
+    world.all_hear_each_other("phone olga", &group).await;
+}
+
 #[test]
-fn the_movers_invitation_does_not_block_a_later_addition() {
+fn a_recovered_device_learns_of_a_removal_since_its_backup() {
     story(async |world| {
         let group = group_with_admin(world).await;
-        let chat = Conversation::Room(group);
+        world.back_up("bob").await;
+        world.change("olga", &group, "remove", "bob").await;
+        recover_as_a_former_member(world, "bob", group).await;
+    });
+}
+
+#[test]
+fn it_also_does_if_its_relay_has_no_member_left() {
+    story(async |world| {
+        let group = group_with_admin(world).await;
+        world.back_up("cara").await;
+        world.change("olga", &group, "remove", "adam").await;
+        world.change("olga", &group, "remove", "cara").await;
+        recover_as_a_former_member(world, "cara", group).await;
+    });
+}
+
+async fn back_up_before_a_move(world: &mut World) -> RoomId {
+    let group = group_with_admin(world).await;
+    world.back_up("bob").await;
+    world.move_group("adam", &group).await;
+    world.wait(60).await;
+    group
+}
+
+#[test]
+fn a_recovered_device_learns_of_a_removal_from_a_successor() {
+    story(async |world| {
+        let group = back_up_before_a_move(world).await;
+        world.change("olga", &group, "remove", "bob").await;
+        recover_as_a_former_member(world, "bob", group).await;
+    });
+}
+
+#[test]
+fn a_recovered_device_learns_that_its_user_has_left_a_successor() {
+    story(async |world| {
+        let group = back_up_before_a_move(world).await;
+        world["bob"].client.leave(&group).await.expect("he is a member");
+        recover_as_a_former_member(world, "bob", group).await;
+    });
+}
+
+#[test]
+fn a_recovered_member_waits_while_the_others_are_offline() {
+    story(async |world| {
+        let group = back_up_before_a_move(world).await;
+        world.change("olga", &group, "remove", "bob").await;
+        world.offline("adam").await;
+        world.change("olga", &group, "add", "bob").await;
+        world.wait(30).await;
+        world.joins("bob", &group).await;
+        world.wait(900).await;
+        for name in ["olga", "bob", "cara"] {
+            world.offline(name).await;
+        }
+        world.recover_from_backup("phone", "bob", OldDevices::Revoke).await;
+        world.wait(300).await;
+        assert_eq!(world["phone"].state(&group).await, Some(RoomState::Waiting));
+        world.online("adam").await;
+        world.wait(60).await;
+        world.all_hear_each_other("phone adam", &group).await;
+    });
+}
+
+#[test]
+fn a_backup_does_not_vouch_for_a_successor_that_the_account_has_not_entered() {
+    story(async |world| {
+        let group = group_with_admin(world).await;
+        world.back_up("bob").await;
         world.offline("bob").await;
         world.move_group("adam", &group).await;
         world.wait(60).await;
-        world.say("cara", &chat, "with Bob").await;
-        world.change("olga", &group, "remove", "bob").await;
-        world.say("cara", &chat, "without Bob").await;
-        world.online("bob").await;
+        world.recover_from_backup("phone", "bob", OldDevices::Revoke).await;
+        world.wait(120).await;
+        assert_eq!(
+            world["phone"].count_lines(&Conversation::Room(group), "invites you to continue").await,
+            1
+        );
+        world["phone"].client.follow_room(&group, None).await.expect("he is asked");
         world.wait(30).await;
+        world.all_hear_each_other("phone adam", &group).await;
+    });
+}
+
+/// Bob is offline while the group moves, and while he is removed.
+async fn miss_a_move_and_a_removal(world: &mut World, movers: &[&str]) -> (RoomId, Conversation) {
+    let group = group_with_admin(world).await;
+    let chat = Conversation::Room(group);
+    world.offline("bob").await;
+    for mover in movers {
+        world.move_group(mover, &group).await;
+        world.wait(60).await;
+    }
+    world.say("cara", &chat, "with Bob").await;
+    world.change("olga", &group, "remove", "bob").await;
+    world.wait(5).await;
+    world.say("cara", &chat, "without Bob").await;
+    (group, chat)
+}
+
+async fn read_up_to_the_removal(world: &mut World, movers: &[&str]) {
+    let (group, chat) = miss_a_move_and_a_removal(world, movers).await;
+    world.online("bob").await;
+    world.gets("bob", &chat, "with Bob").await;
+    world.wait(30).await;
+    assert_eq!(world["bob"].state(&group).await, Some(RoomState::Removed));
+    assert!(world["bob"].client.requests().await.expect("a vault").is_empty());
+    assert_eq!(world["bob"].count_lines(&chat, "removed you").await, 1);
+    world.change("olga", &group, "add", "bob").await;
+    world.say("cara", &chat, "welcome back").await;
+    world.gets("bob", &chat, "welcome back").await;
+    world.never_gets("bob", "without Bob").await;
+}
+
+#[test]
+fn a_member_who_is_removed_after_a_missed_move_is_not_invited() {
+    story(async |world| read_up_to_the_removal(world, &["adam"]).await);
+}
+
+#[test]
+fn a_member_who_is_removed_after_two_missed_moves_is_not_invited() {
+    story(async |world| read_up_to_the_removal(world, &["adam", "olga"]).await);
+}
+
+#[test]
+fn a_member_misses_a_move_a_removal_and_an_addition() {
+    story(async |world| {
+        let (group, chat) = miss_a_move_and_a_removal(world, &["adam"]).await;
         world.change("olga", &group, "add", "bob").await;
+        world.wait(5).await;
         world.say("cara", &chat, "welcome back").await;
-        world.gets("bob", &chat, "welcome back").await;
+        world.online("bob").await;
         world.gets("bob", &chat, "with Bob").await;
+        world.joins("bob", &group).await;
+        world.gets("bob", &chat, "welcome back").await;
         world.never_gets("bob", "without Bob").await;
+        assert_eq!(world["bob"].count_lines(&chat, "removed you").await, 1);
     });
 }
 
@@ -116,5 +254,139 @@ fn receipts_count_the_members_who_have_not_arrived() {
         let sent = world["cara"].find(&chat, "who is there?").await.expect("her message");
         let receipts = world["cara"].client.receipts(sent.local).await.expect("her message");
         assert_eq!((world["cara"].receivers(&sent).await.len(), receipts.people.len()), (1, 3));
+    });
+}
+
+#[test]
+fn the_followers_reach_an_owner_who_has_missed_two_moves() {
+    story(async |world| {
+        let group = move_in_an_outage(world).await;
+        world.move_group("adam", &group).await;
+        world.wait(60).await;
+        world.offline("adam").await;
+        world.restore_links();
+        world.wait(1_200).await;
+        world.all_hear_each_other("olga bob cara", &group).await;
+    });
+}
+
+#[test]
+fn a_member_whom_a_newcomer_lets_in_keeps_the_groups_name() {
+    story(async |world| {
+        let group = group_with_admin(world).await;
+        let admins_decide =
+            RoomChange::Policy { write: None, add: Some(Role::Admin), change: Some(Role::Admin) };
+        world["olga"].client.change_room(&group, &admins_decide).await.expect("she is the owner");
+        // Only Adam would repeat this name.
+        world.rename("adam", &group, "Harvest").await.expect("he is an admin");
+        world.wait(10).await;
+        world.offline("cara").await;
+        world.move_group("adam", &group).await;
+        world.wait(60).await;
+        world.change("adam", &group, "add", "nina").await;
+        world.joins("nina", &group).await;
+        world.change("olga", &group, "remove", "adam").await;
+        world.wait(60).await;
+        for name in ["olga", "adam", "bob"] {
+            world.offline(name).await;
+        }
+        world.pass_days(32).await;
+        world.wait(600).await;
+        world.online("cara").await;
+        world.wait(120).await;
+        world.accept_all("cara").await;
+        world.wait(30).await;
+        assert_eq!(world["cara"].only_group().await, None, "a newcomer cannot vouch for the move");
+        world.online("olga").await;
+        world.until("the chats are merged", async || world["cara"].only_group().await.is_some()).await;
+        let (cara, chat) = (&world["cara"], world["cara"].id_of(&group).await);
+        assert_eq!(cara.client.room_profile(&chat).await.expect("her group").name, "Harvest");
+        assert_eq!(cara.count_lines(&Conversation::Room(chat), "you moved").await, 0);
+    });
+}
+
+#[test]
+fn a_removed_movers_invitation_does_not_block_a_later_addition() {
+    story(async |world| {
+        let group = group_with_admin(world).await;
+        let chat = Conversation::Room(group);
+        world.offline("bob").await;
+        world.move_group("adam", &group).await;
+        world.wait(60).await;
+        for name in ["adam", "bob"] {
+            world.change("olga", &group, "remove", name).await;
+            world.wait(5).await;
+        }
+        world.online("bob").await;
+        world.wait(30).await;
+        world.change("olga", &group, "add", "bob").await;
+        world.say("cara", &chat, "welcome back").await;
+        world.gets("bob", &chat, "welcome back").await;
+    });
+}
+
+#[test]
+fn a_removal_counts_although_the_device_first_enters_a_room_that_has_lost() {
+    story(async |world| {
+        let group = group_with_admin(world).await;
+        world.offline("cara").await;
+        world.cut("a", "b");
+        world.move_group("adam", &group).await;
+        world.move_group("olga", &group).await;
+        world.wait(60).await;
+        world.offline("adam").await;
+        world.change("olga", &group, "remove", "cara").await;
+        world.restore_links();
+        world.wait(600).await;
+        world.online("cara").await;
+        world.wait(60).await;
+        assert_eq!(world["cara"].state(&group).await, Some(RoomState::Removed));
+    });
+}
+
+#[test]
+fn a_deletion_from_before_the_readers_removal_counts() {
+    story(async |world| {
+        let group = group_with_admin(world).await;
+        let chat = Conversation::Room(group);
+        world.say("bob", &chat, "a mistake").await;
+        world.gets("cara", &chat, "a mistake").await;
+        world.offline("cara").await;
+        world.cut("a", "b");
+        world.move_group("adam", &group).await;
+        world.wait(60).await;
+        let post = world["bob"].find(&chat, "a mistake").await.expect("his post");
+        world["bob"].client.delete(post.local).await.expect("it is his");
+        world.wait(5).await;
+        world.restore_links();
+        world.wait(600).await;
+        world.change("olga", &group, "remove", "cara").await;
+        world.online("cara").await;
+        world.wait(60).await;
+        assert!(!world["cara"].has_anywhere("a mistake").await);
+    });
+}
+
+#[test]
+fn a_recovered_device_enters_the_successor_to_which_its_user_was_added_again() {
+    story(async |world| {
+        let group = group_with_admin(world).await;
+        world.back_up("bob").await;
+        world.change("olga", &group, "remove", "bob").await;
+        world.move_group("adam", &group).await;
+        world.wait(60).await;
+        world.change("olga", &group, "add", "bob").await;
+        world.joins("bob", &group).await;
+        world.wait(900).await;
+        for name in ["olga", "adam", "bob", "cara"] {
+            world.offline(name).await;
+        }
+        world.recover_from_backup("phone", "bob", OldDevices::Revoke).await;
+        world.wait(300).await;
+        world.online("olga").await;
+        world
+            .until("the phone is in", async || world["phone"].state(&group).await == Some(RoomState::Active))
+            .await;
+        world.all_hear_each_other("phone olga", &group).await;
     });
 }

@@ -235,7 +235,7 @@ fn a_member_who_has_kept_the_invitation_of_a_removed_founder_for_a_month_follows
         let group = group_with_admin(world).await;
         world.cut("a", "b");
         move_as_admin(world, group).await;
-        assert_eq!(world["bob"].count_lines(&Conversation::Room(group), "wants to continue").await, 1);
+        assert_eq!(world["bob"].count_lines(&Conversation::Room(group), "invites you to continue").await, 1);
         world.offline("bob").await;
         world.restore_links();
         world.wait(300).await;
@@ -300,6 +300,35 @@ fn a_deletion_from_between_the_demotion_and_the_removal_does_not_count() {
         world.wait(60).await;
         world.restore_links();
         world.wait(600).await;
+        assert!(!world["bob"].has_anywhere("a draft").await);
+        assert!(world["bob"].has_anywhere("the minutes").await);
+    });
+}
+
+#[test]
+fn a_device_that_was_offline_learns_of_a_demotion_before_it_deletes() {
+    story(async |world| {
+        let group = group_with_admin(world).await;
+        let chat = Conversation::Room(group);
+        world.say("mal", &chat, "hello").await;
+        for text in ["a draft", "the minutes"] {
+            world.say("cara", &chat, text).await;
+            world.gets("mal", &chat, text).await;
+            world.gets("bob", &chat, text).await;
+        }
+        world.offline("bob").await;
+        world.cut("a", "b");
+        world.move_group("olga", &group).await;
+        world.wait(60).await;
+        for (text, decision) in [("a draft", "member"), ("the minutes", "remove")] {
+            let post = world["mal"].find(&chat, text).await.expect("he has it");
+            world["mal"].client.delete(post.local).await.expect("he takes himself for an admin");
+            world.wait(60).await;
+            world.change("olga", &group, decision, "mal").await;
+            world.wait(60).await;
+        }
+        world.online("bob").await;
+        world.wait(60).await;
         assert!(!world["bob"].has_anywhere("a draft").await);
         assert!(world["bob"].has_anywhere("the minutes").await);
     });

@@ -34,7 +34,7 @@ async fn is_back_without_dave(world: &World, group: RoomId, name: &str) {
 }
 
 async fn has_not_moved(world: &World, group: RoomId) {
-    for text in ["wants to continue", "moved this group"] {
+    for text in ["invites you to continue", "moved this group"] {
         assert_eq!(world["olga"].count_lines(&Conversation::Room(group), text).await, 0, "{text}");
     }
 }

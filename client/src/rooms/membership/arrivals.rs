@@ -7,7 +7,7 @@ use posthouse_spec::{AccountId, RoomId};
 use crate::error::ClientError;
 use crate::model::moving::ChatNotice;
 use crate::rooms::client_tx::ClientTx;
-use crate::rooms::{leaf_renewal, room_events};
+use crate::rooms::{leaf_renewal, lineage, room_events};
 use crate::vault::messages::system_messages;
 use crate::vault::people::contacts;
 use crate::vault::rooms::room::RoomRow;
@@ -72,10 +72,10 @@ pub(crate) async fn show_overdue(tx: &mut ClientTx<'_>) -> Result<(), ClientErro
             expect(tx, &id, &expected).await?;
             continue;
         }
-        let Ok((state, _)) = tx.vault.room(&id) else { continue };
-        let leaves = state.members().into_iter().map(|leaf| leaf.member);
-        let arrived: BTreeSet<_> =
-            leaves.filter(|leaf| state.has_acted(leaf.leaf)).map(|leaf| leaf.account).collect();
+        if tx.vault.room(&id).is_err() {
+            continue;
+        }
+        let arrived = lineage::entered(tx, &id);
         let (db, mut aliases) = (tx.vault.db()?, Vec::new());
         for account in &expected {
             if !arrived.contains(account) && memberships::belongs(db, &room, account).await? {

@@ -104,7 +104,7 @@ async fn removal_time(
 }
 
 /// Queues a card about the account `removed`, unless the recipient has just got one for that room.
-async fn queue_card(
+pub(super) async fn queue_card(
     tx: &mut ClientTx<'_>,
     room: &RoomId,
     recipient: &AccountId,

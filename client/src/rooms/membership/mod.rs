@@ -12,5 +12,6 @@ pub(crate) mod left_behind;
 pub(crate) mod newcomers;
 pub(crate) mod old_news;
 pub(crate) mod received_cards;
+pub(crate) mod recovered;
 pub(crate) mod rules;
 pub(crate) mod statements;

@@ -6,7 +6,7 @@ use posthouse_spec::room::Role;
 use posthouse_spec::{AccountId, Millis, PublicKey, Signed};
 
 use super::left_behind::{entered_leaves, is_alone, own_successor, rests_on_invitation, tell_stranded};
-use super::rules;
+use super::{recovered, rules};
 use crate::error::ClientError;
 use crate::model::room::RoomEvent;
 use crate::model::room_summary::RoomState;
@@ -29,8 +29,10 @@ pub(crate) async fn take_card(
     if devices::is_active(tx, &sender, &device).await? {
         return obey_card(tx, room, signed, received).await;
     }
+    // A device from a backup knows no members yet.
+    let known = tx.account_of(&sender).await?.map(|chain| chain.home().clone());
     let db = tx.vault.db()?;
-    if let Some(home) = team_rule::homes(db, &room).await?.get(&sender) {
+    if let Some(home) = team_rule::homes(db, &room).await?.get(&sender).or(known.as_ref()) {
         removal_cards::put_unverified(db, &sender, signed, received).await?;
         wanted_chains::want(db, &sender, home).await?;
         tx.work = true;
@@ -90,12 +92,15 @@ async fn check_card(
     if sender != own
         && verify(signed, &PublicKey::from(device)).is_ok()
         && let Some(room) = room::by_id(db, &room).await?.filter(is_open)
-        && memberships::belongs(db, &room, &sender).await?
         && last_admission(tx, &room, &sender).await? <= time.min(received)
-        && (account == own && is_believed(tx, &room, &sender).await?
-            || [sender, own].contains(&account) && rests_on_invitation(tx, &room, &sender).await?)
     {
-        return Ok(Some((room, removal)));
+        let counts = if memberships::belongs(tx.vault.db()?, &room, &sender).await? {
+            account == own && is_believed(tx, &room, &sender).await?
+                || [sender, own].contains(&account) && rests_on_invitation(tx, &room, &sender).await?
+        } else {
+            account == own && recovered::believes(tx, &room, &sender).await?
+        };
+        return Ok(counts.then_some((room, removal)));
     }
     Ok(None)
 }
@@ -139,6 +144,9 @@ async fn obey_card(
         None
     };
     let (Some(mut current), Ok(removal)) = (current, signed.peek()) else { return Ok(()) };
+    if recovered::is_waiting(tx, &current).await? {
+        return recovered::close(tx, &mut current).await;
+    }
     if returns::fall_back(tx, &current).await? {
         return Ok(());
     }

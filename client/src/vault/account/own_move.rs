@@ -3,6 +3,7 @@
 use posthouse_crypto::Account;
 use posthouse_spec::account::Chain;
 use posthouse_spec::cbor::Cbor as _;
+use posthouse_spec::room::RoomContext;
 use posthouse_spec::{Alias, RoomId};
 
 use crate::error::VaultError;
@@ -48,6 +49,15 @@ pub(crate) async fn keep_rosters(db: &mut SqliteConnection) -> Result<(), VaultE
          FROM contexts x JOIN rooms r USING (room) WHERE r.kind NOT IN (1, 4) AND r.current IS NULL GROUP BY x.room",
     ).execute(db).await?;
     Ok(())
+}
+
+/// Returns the roles and rules of a group in that table.
+pub(crate) async fn saved_context(
+    db: &mut SqliteConnection,
+    room: &RoomId,
+) -> Result<Option<RoomContext>, VaultError> {
+    let row = sql::query("SELECT context FROM rosters WHERE room = ?").bind(room.as_bytes().as_slice());
+    row.fetch_optional(db).await?.map(|row| cbor(&row, "context")).transpose()
 }
 
 /// Takes the members and context of one group, or of all, from that table, where the vault has no newer ones.

@@ -48,7 +48,7 @@ pub(crate) const BACKUP_TABLES: &[Table] = &[
     Table { name: "room_infos", except: &[] },
     Table { name: "large_pictures", except: &[] },
     Table { name: "wanted_chains", except: &[] },
-    Table { name: "unattributed", except: &[] },
+    Table { name: "unattributed", except: &["postponed"] },
     Table { name: "retention", except: &[] },
     Table { name: "device_names", except: &[] },
     Table { name: "receipts", except: &[] },
@@ -480,6 +480,9 @@ pub(crate) async fn settle(db: &mut SqliteConnection, now: posthouse_spec::Milli
     )
     .execute(&mut *db)
     .await?;
+    // Postponed messages are restored as if they waited for a chain.
+    let want = "INSERT OR IGNORE INTO wanted_chains (account, home) SELECT account, home FROM unattributed";
+    sql::query(want).execute(&mut *db).await?;
     // An invite link may have been revoked since the backup. Other devices send those that are still valid.
     sql::query("DELETE FROM records WHERE name GLOB 'invite/*'").execute(&mut *db).await?;
     sql::query("UPDATE owner SET restored = ?").bind(super::columns::int(now.0)).execute(db).await?;

@@ -1,4 +1,4 @@
-//! Opened messages whose sender's chain is not here yet, in the order in which they came.
+//! Decrypted messages that wait for their sender's chain or are postponed, in the order in which they came.
 
 use posthouse_spec::{AccountId, DeviceId, Domain, Epoch, Millis, RoomId};
 
@@ -69,16 +69,42 @@ pub(crate) async fn take(
     account: &AccountId,
     home: &Domain,
 ) -> Result<Vec<Unattributed>, VaultError> {
-    let rows = sql::query("SELECT * FROM unattributed WHERE account = ? AND home = ? ORDER BY id")
-        .bind(account.as_bytes().as_slice())
-        .bind(home.as_str())
-        .fetch_all(&mut *db)
-        .await?;
-    sql::query("DELETE FROM unattributed WHERE account = ? AND home = ?")
+    let rows =
+        sql::query("SELECT * FROM unattributed WHERE account = ? AND home = ? AND NOT postponed ORDER BY id")
+            .bind(account.as_bytes().as_slice())
+            .bind(home.as_str())
+            .fetch_all(&mut *db)
+            .await?;
+    sql::query("DELETE FROM unattributed WHERE account = ? AND home = ? AND NOT postponed")
         .bind(account.as_bytes().as_slice())
         .bind(home.as_str())
         .execute(db)
         .await?;
+    rows.iter().map(read).collect()
+}
+
+/// Keeps a message whose sender is confirmed.
+pub(crate) async fn postpone(db: &mut SqliteConnection, message: &Unattributed) -> Result<(), VaultError> {
+    push(db, message).await?;
+    let query = sql::query("UPDATE unattributed SET postponed = 1 WHERE body_hash = ?");
+    query.bind(message.body_hash.as_slice()).execute(db).await?;
+    Ok(())
+}
+
+pub(crate) async fn rooms_with_postponed(db: &mut SqliteConnection) -> Result<Vec<RoomId>, VaultError> {
+    let rows = sql::query("SELECT DISTINCT room FROM unattributed WHERE postponed").fetch_all(db).await?;
+    rows.iter().map(|row| id(row, "room", RoomId::from_slice)).collect()
+}
+
+/// Takes out the postponed messages of a room.
+pub(crate) async fn take_postponed(
+    db: &mut SqliteConnection,
+    room: &RoomId,
+) -> Result<Vec<Unattributed>, VaultError> {
+    let room = room.as_bytes().as_slice();
+    let rows = sql::query("SELECT * FROM unattributed WHERE room = ? AND postponed ORDER BY id");
+    let rows = rows.bind(room).fetch_all(&mut *db).await?;
+    sql::query("DELETE FROM unattributed WHERE room = ? AND postponed").bind(room).execute(db).await?;
     rows.iter().map(read).collect()
 }
 

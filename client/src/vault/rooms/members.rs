@@ -137,6 +137,18 @@ pub(crate) async fn rooms_of(
     rows.iter().map(|row| id(row, "room", RoomId::from_slice)).collect()
 }
 
+/// Returns the former rooms of groups that list an account.
+pub(crate) async fn former_rooms_of(
+    db: &mut SqliteConnection,
+    account: &AccountId,
+) -> Result<Vec<RoomId>, VaultError> {
+    let rows = sql::query(
+        "SELECT room FROM members CROSS JOIN rooms USING (room) WHERE account = ? AND current IS NOT NULL",
+    );
+    let rows = rows.bind(account.as_bytes().as_slice()).fetch_all(db).await?;
+    rows.iter().map(|row| id(row, "room", RoomId::from_slice)).collect()
+}
+
 /// Returns the active current rooms with an owner who was deleted, or has left some team.
 pub(crate) async fn rooms_of_gone_owners(db: &mut SqliteConnection) -> Result<Vec<RoomId>, VaultError> {
     let rows = sql::query("SELECT DISTINCT m.room AS room FROM (SELECT account FROM deletions UNION SELECT account FROM team_members WHERE state = 'left') g

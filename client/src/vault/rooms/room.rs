@@ -276,6 +276,14 @@ pub(crate) async fn is_awaited(db: &mut SqliteConnection, room: &RoomId) -> Resu
     Ok(sql::query_scalar(awaited).bind(room.as_bytes().as_slice()).fetch_one(db).await?)
 }
 
+/// Returns the groups that wait for a member to add this device, each with the time by which that usually happens.
+pub(crate) async fn awaited_groups(db: &mut SqliteConnection) -> Result<Vec<(RoomRow, Millis)>, VaultError> {
+    let rows = sql::query(
+        "SELECT * FROM rooms WHERE state = 'broken' AND awaited IS NOT NULL AND kind NOT IN (1, 4)",
+    );
+    rows.fetch_all(db).await?.iter().map(|row| Ok((read(row)?, Millis(number(row, "awaited")?)))).collect()
+}
+
 /// Lets a room wait until a member adds this device.
 pub(crate) async fn set_awaited(
     db: &mut SqliteConnection,
@@ -368,7 +376,7 @@ pub(crate) async fn set_state(
     state: RoomState,
     reason: Option<&str>,
 ) -> Result<(), VaultError> {
-    sql::query("UPDATE rooms SET state = ?, reason = ? WHERE room = ?")
+    sql::query("UPDATE rooms SET state = ?1, reason = ?2, awaited = iif(?1 = 'removed', NULL, awaited) WHERE room = ?3")
         .bind(state.name())
         .bind(reason)
         .bind(room.as_bytes().as_slice())

@@ -233,6 +233,10 @@ pub(crate) async fn link(db: &mut SqliteConnection) -> Result<(), VaultError> {
                 "UPDATE OR IGNORE messages SET room = ? WHERE room = ? AND kind <> 'control'",
                 "UPDATE OR IGNORE marks SET conversation = ? WHERE conversation = ?",
                 "UPDATE OR IGNORE privacy SET conversation = ? WHERE conversation = ?",
+                "UPDATE OR IGNORE own_settings SET conversation = ? WHERE conversation = ?",
+                "UPDATE OR IGNORE facts SET conversation = ? WHERE conversation = ?",
+                "INSERT OR IGNORE INTO room_infos (room, version, id, name, description, picture)
+                 SELECT ?, version, id, name, description, picture FROM room_infos WHERE room = ?",
             ] {
                 sql::query(statement)
                     .bind(chat.as_bytes().as_slice())

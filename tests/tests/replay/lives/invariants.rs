@@ -91,14 +91,13 @@ async fn one_room(world: &World, record: &Record, members: &[&str]) {
         {
             let group = &device.id_of(group).await;
             let changes = device.client.changes(group).await.unwrap_or_default();
+            let shown =
+                device.client.room_profile(group).await.map(|profile| profile.name).unwrap_or_default();
             for (holds, what) in [
                 (device.state(group).await == Some(RoomState::Active), "is not in the group"),
                 (moves(name).await == first, "is in another room than olga, or has an open question"),
                 (device.members(group).await == wanted, "has other members"),
-                (
-                    device.client.room_profile(group).await.is_ok_and(|profile| profile.name == record.name),
-                    "has another name for the group",
-                ),
+                (shown == record.name, &format!("calls the group {shown:?}")),
                 (
                     changes.iter().all(|change| change.state != ChangeState::Waiting),
                     "has a change that waits",

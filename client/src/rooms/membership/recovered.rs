@@ -1,0 +1,81 @@
+//! Closes a group on a device whose backup is from before the end of the membership. No member would ever let that device in.
+//!
+//! The relay can tell if the group has not moved since. Otherwise the room in the backup still lists the account, so admins send a card.
+
+use posthouse_spec::AccountId;
+
+use super::{left_behind, rules};
+use crate::error::ClientError;
+use crate::model::room_summary::RoomState;
+use crate::rooms::client_tx::ClientTx;
+use crate::rooms::{closed, lineage, owners, room_events};
+use crate::vault::account::own_move;
+use crate::vault::people::requests;
+use crate::vault::rooms::room::RoomRow;
+use crate::vault::rooms::{members, memberships, room};
+
+/// The reason of a room that is closed here.
+const ENDED: &str = "you left this group or were removed from it before this device could join";
+
+/// Sends a card for each former room in which a former member has a new device.
+pub(crate) async fn tell_new_devices(tx: &mut ClientTx<'_>, account: &AccountId) -> Result<(), ClientError> {
+    let own = tx.owner.account.id();
+    for id in members::former_rooms_of(tx.vault.db()?, account).await? {
+        let db = tx.vault.db()?;
+        if let Some(room) = room::by_id(db, &id).await?
+            && let known = memberships::of(db, &room.chat, account).await?
+            && known.is_out()
+            && room::by_id(db, &room.current).await?.is_some_and(|current| current.is_in_use())
+            && let Some(context) = owners::decided_context(db, &room.current).await?
+            && rules::may_remove(&context, &own, account)
+            && let listed = members::devices_since(db, &id, room.epoch).await?
+            && let Some(chain) = tx.account_of(account).await?
+            && chain.devices().iter().any(|keys| !listed.contains(&keys.device))
+        {
+            left_behind::queue_card(tx, &id, account, *account, known.membership.time).await?;
+        }
+    }
+    Ok(())
+}
+
+/// Checks whether this device waits to be let into a group for the first time.
+pub(crate) async fn is_waiting(tx: &mut ClientTx<'_>, room: &RoomRow) -> Result<bool, ClientError> {
+    Ok(room.is_group() && room.is_current() && lineage::is_new_device(tx, room).await?)
+}
+
+/// Checks whether the sender of a card could remove this account when the backup was made.
+pub(super) async fn believes(
+    tx: &mut ClientTx<'_>,
+    room: &RoomRow,
+    sender: &AccountId,
+) -> Result<bool, ClientError> {
+    let own = tx.owner.account.id();
+    let saved = own_move::saved_context(tx.vault.db()?, &room.room).await?;
+    Ok(saved.is_some_and(|context| rules::may_remove(&context, sender, &own))
+        && !memberships::is_out(tx.vault.db()?, &room.chat, sender).await?
+        && is_waiting(tx, room).await?)
+}
+
+/// Closes a group, unless the device has just been invited to a successor.
+pub(crate) async fn close(tx: &mut ClientTx<'_>, room: &mut RoomRow) -> Result<(), ClientError> {
+    if requests::to_successors(tx.vault.db()?)
+        .await?
+        .iter()
+        .any(|request| request.continues == Some(room.room))
+    {
+        return Ok(());
+    }
+    // A later invitation to a successor continues this chat only if it comes from a known member.
+    own_move::restore_rosters(tx.vault.db()?, Some(&room.room)).await?;
+    closed::close(tx, room, RoomState::Removed, ENDED).await?;
+    room_events::emit_room_changed(tx, room).await
+}
+
+/// Undoes [`close`], because the account has turned out to be in a successor.
+pub(crate) async fn reopen(tx: &mut ClientTx<'_>, room: &mut RoomRow) -> Result<(), ClientError> {
+    if room.reason.as_deref() == Some(ENDED) {
+        room::set_awaited(tx.vault.db()?, &room.room, tx.now).await?;
+        room.state = RoomState::Broken;
+    }
+    Ok(())
+}
