@@ -3,7 +3,7 @@
 use super::client_tx::ClientTx;
 use super::devices::Urgency;
 use super::moved_accounts::{moved_card, queue_card, tell_founder};
-use super::{device_checks, devices, room_events};
+use super::{device_checks, devices, membership, room_events};
 use crate::error::ClientError;
 use crate::model::moving::ChatNotice;
 use crate::vault::people::account_news::{self, AccountNews};
@@ -21,7 +21,9 @@ pub(crate) async fn follow_news(tx: &mut ClientTx<'_>) -> Result<(), ClientError
             continue;
         }
         if let Some(notice) = notice {
-            if !matches!(notice, ChatNotice::AccountMoved { .. }) {
+            if matches!(notice, ChatNotice::AccountMoved { .. }) {
+                membership::recovered::tell_mover(tx, &account).await?;
+            } else {
                 let who = room_events::name(tx, &account).await?;
                 tx.notice("account-warning", notice.line(&who), None);
             }

@@ -187,7 +187,7 @@ impl<'a> ClientTx<'a> {
         Ok(())
     }
 
-    /// Defers an item. Returns `false` if a message exceeds the limits. All other items are rare
+    /// Defers an item. Returns `false` if a message or an invitation exceeds the limits. All other items are rare
     /// and necessary for the room, so they have no limit.
     pub(crate) async fn defer(&mut self, room: &RoomId, item: &Delivery) -> Result<bool, ClientError> {
         let load = match self.loads.get(room) {
@@ -195,7 +195,7 @@ impl<'a> ClientTx<'a> {
             None => deferred::load(self.vault.db()?, room).await?,
         };
         let full = load.items >= MAX_HELD_ITEMS || load.bytes >= MAX_HELD_BYTES;
-        if full && let Delivery::Message(_) = item {
+        if full && let Delivery::Message(_) | Delivery::Welcome(_) = item {
             return Ok(false);
         }
         deferred::push(self.vault.db()?, room, item).await?;

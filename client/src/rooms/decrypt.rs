@@ -10,7 +10,7 @@ use posthouse_spec::room::RoomKind;
 use posthouse_spec::{AccountId, BodyHash};
 
 use super::client_tx::{ClientTx, ItemOutcome};
-use super::{content, decisions, desync, hub_evidence};
+use super::{content, decisions, desync, hub_evidence, welcome};
 use crate::error::ClientError;
 use crate::model::message::MessageState;
 use crate::model::room_summary::RoomState;
@@ -56,6 +56,15 @@ pub(crate) async fn drain(tx: &mut ClientTx<'_>, room: &mut RoomRow) -> Result<(
             for held in &page {
                 if take(tx, room, &held.item).await? == ItemOutcome::Done {
                     deferred::remove(tx.vault.db()?, held.id).await?;
+                }
+                if let Delivery::Welcome(invitation) = &held.item
+                    && room.is_over()
+                {
+                    Box::pin(welcome::take(tx, invitation)).await?;
+                    // The remaining items belong to the new membership.
+                    if requests::by_room(tx.vault.db()?, &room.room).await?.is_some() {
+                        return Ok(());
+                    }
                 }
             }
         }

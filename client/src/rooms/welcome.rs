@@ -3,7 +3,7 @@
 use posthouse_crypto::room::{Observer, RosterMember};
 use posthouse_crypto::{Account, KnownAccount, Verified, verify};
 use posthouse_spec::account::{Continues, KeyClaim};
-use posthouse_spec::client::delivery::WelcomeDelivery;
+use posthouse_spec::client::delivery::{Delivery, WelcomeDelivery};
 use posthouse_spec::room::RoomKind;
 use posthouse_spec::{Alias, DeviceId, Millis, PublicKey, RoomId};
 
@@ -40,6 +40,14 @@ pub(crate) async fn take(tx: &mut ClientTx<'_>, welcome: &WelcomeDelivery) -> Re
         return Ok(());
     }
     if let Some(before) = before.filter(|_| !is_void) {
+        if before.answer != Answer::Blocked
+            && requests::welcome(tx.vault.db()?, &before.room)
+                .await?
+                .is_some_and(|old| is_later(welcome, &old))
+        {
+            // It counts if the commits that wait before it remove this device.
+            tx.defer(&before.room, &Delivery::Welcome(welcome.clone())).await?;
+        }
         return accept_if_added_again(tx, &before, welcome).await;
     }
     let claim = match check(tx, welcome) {

@@ -67,7 +67,7 @@ pub(super) async fn admit(
                 let offer = ChatNotice::MoveOffered { account: request.account, hub: succession.hub.clone() };
                 let chat = room::chat_id(tx.vault.db()?, &succession.previous).await?;
                 let detail = format!(
-                    "{} invites you to continue a group at another relay: see `room show {:.8}`",
+                    "{} invites you to continue a group that has moved: see `room show {:.8}`",
                     request.alias,
                     chat.to_string()
                 );

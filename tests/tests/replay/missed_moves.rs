@@ -192,9 +192,11 @@ fn a_member_misses_a_move_a_removal_and_an_addition() {
         world.change("olga", &group, "add", "bob").await;
         world.wait(5).await;
         world.say("cara", &chat, "welcome back").await;
+        for name in ["olga", "adam", "cara"] {
+            world.offline(name).await;
+        }
         world.online("bob").await;
         world.gets("bob", &chat, "with Bob").await;
-        world.joins("bob", &group).await;
         world.gets("bob", &chat, "welcome back").await;
         world.never_gets("bob", "without Bob").await;
         assert_eq!(world["bob"].count_lines(&chat, "removed you").await, 1);
@@ -388,5 +390,24 @@ fn a_recovered_device_enters_the_successor_to_which_its_user_was_added_again() {
             .until("the phone is in", async || world["phone"].state(&group).await == Some(RoomState::Active))
             .await;
         world.all_hear_each_other("phone olga", &group).await;
+    });
+}
+
+#[test]
+fn a_device_that_moves_the_account_learns_of_a_removal_since_its_backup() {
+    story(async |world| {
+        let group = group_with_admin(world).await;
+        world.add_relay("c", false).await;
+        world.back_up("cara").await;
+        world.change("olga", &group, "remove", "cara").await;
+        world.wait(60).await;
+        world.move_group("olga", &group).await;
+        world.wait(60).await;
+        world.move_from_backup("cara", "c").await.expect("the relay is open");
+        world
+            .until("the group is closed", async || {
+                world["cara"].state(&group).await == Some(RoomState::Removed)
+            })
+            .await;
     });
 }

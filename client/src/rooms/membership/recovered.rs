@@ -1,8 +1,8 @@
 //! Closes a group on a device whose backup is from before the end of the membership. No member would ever let that device in.
 //!
-//! The relay can tell if the group has not moved since. Otherwise the room in the backup still lists the account, so admins send a card.
+//! The relay can tell if neither the group nor the account has moved since. Otherwise admins send a card.
 
-use posthouse_spec::AccountId;
+use posthouse_spec::{AccountId, Millis};
 
 use super::{left_behind, rules};
 use crate::error::ClientError;
@@ -15,27 +15,50 @@ use crate::vault::rooms::room::RoomRow;
 use crate::vault::rooms::{members, memberships, room};
 
 /// The reason of a room that is closed here.
-const ENDED: &str = "you left this group or were removed from it before this device could join";
+const ENDED: &str = "your membership ended before this device could join";
 
 /// Sends a card for each former room in which a former member has a new device.
 pub(crate) async fn tell_new_devices(tx: &mut ClientTx<'_>, account: &AccountId) -> Result<(), ClientError> {
-    let own = tx.owner.account.id();
     for id in members::former_rooms_of(tx.vault.db()?, account).await? {
-        let db = tx.vault.db()?;
-        if let Some(room) = room::by_id(db, &id).await?
-            && let known = memberships::of(db, &room.chat, account).await?
-            && known.is_out()
-            && room::by_id(db, &room.current).await?.is_some_and(|current| current.is_in_use())
-            && let Some(context) = owners::decided_context(db, &room.current).await?
-            && rules::may_remove(&context, &own, account)
-            && let listed = members::devices_since(db, &id, room.epoch).await?
+        if let Some(room) = room::by_id(tx.vault.db()?, &id).await?
+            && let Some(ended) = end_of_membership(tx, &room, account).await?
+            && let listed = members::devices_since(tx.vault.db()?, &id, room.epoch).await?
             && let Some(chain) = tx.account_of(account).await?
             && chain.devices().iter().any(|keys| !listed.contains(&keys.device))
         {
-            left_behind::queue_card(tx, &id, account, *account, known.membership.time).await?;
+            left_behind::queue_card(tx, &id, account, *account, ended).await?;
         }
     }
     Ok(())
+}
+
+/// Sends a former member who has moved a card for each room from the time of their membership. They must not learn of later rooms.
+pub(crate) async fn tell_mover(tx: &mut ClientTx<'_>, account: &AccountId) -> Result<(), ClientError> {
+    for id in memberships::rooms_left_by(tx.vault.db()?, account).await? {
+        if let Some(room) = room::by_id(tx.vault.db()?, &id).await?
+            && let Some(ended) = end_of_membership(tx, &room, account).await?
+            && room::created(tx.vault.db()?, &id).await? <= tx.local_time(ended)
+        {
+            left_behind::queue_card(tx, &id, account, *account, ended).await?;
+        }
+    }
+    Ok(())
+}
+
+/// Returns when somebody has left a group or was removed, if this account's word for that counts.
+async fn end_of_membership(
+    tx: &mut ClientTx<'_>,
+    room: &RoomRow,
+    account: &AccountId,
+) -> Result<Option<Millis>, ClientError> {
+    let (db, own) = (tx.vault.db()?, tx.owner.account.id());
+    let known = memberships::of(db, &room.chat, account).await?;
+    let counts = known.is_out()
+        && room::by_id(db, &room.current).await?.is_some_and(|current| current.is_in_use())
+        && owners::decided_context(db, &room.current)
+            .await?
+            .is_some_and(|context| rules::may_remove(&context, &own, account));
+    Ok(counts.then_some(known.membership.time))
 }
 
 /// Checks whether this device waits to be let into a group for the first time.

@@ -215,3 +215,15 @@ pub(crate) async fn belongs(
         || members::find(db, &room.current, account).await?.is_some()
             && !is_out(db, &room.chat, account).await?)
 }
+
+/// Returns all rooms of the groups in which an account is no longer a member.
+pub(crate) async fn rooms_left_by(
+    db: &mut SqliteConnection,
+    account: &AccountId,
+) -> Result<Vec<RoomId>, VaultError> {
+    let rows = sql::query(
+        "SELECT r.room AS room FROM rooms r CROSS JOIN memberships m ON m.chat = coalesce(r.chat, r.room) WHERE m.account = ? AND m.state <> 1",
+    );
+    let rows = rows.bind(account.as_bytes().as_slice()).fetch_all(db).await?;
+    rows.iter().map(|row| id(row, "room", RoomId::from_slice)).collect()
+}
