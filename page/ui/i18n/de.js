@@ -660,7 +660,8 @@ export default {
     one: '1 Nachricht eines anderen Ihrer Geräte fehlt und wurde angefordert',
     other: '{n} Nachrichten eines anderen Ihrer Geräte fehlen und wurden angefordert',
   },
-  'notice.move-offered': '{who} lädt dazu ein, diese Gruppe bei {hub} fortzusetzen; Mitglieder und Eigentümer können dort andere sein',
+  'notice.move-offered':
+    '{who} lädt dazu ein, diese Gruppe bei {hub} fortzusetzen; Mitglieder und Eigentümer können dort andere sein',
   'notice.needs-admin': '{who} ist umgezogen und wartet auf einen Admin',
   'notice.not-in-use': 'Das Konto von {who} wird zurzeit nicht genutzt. Niemand liest Nachrichten dorthin.',
   'notice.ownerless':
