@@ -64,6 +64,7 @@ pub mod durable;
 pub mod engine;
 mod handle;
 mod keys;
+pub mod maps;
 pub mod outages;
 pub mod peers;
 pub mod people;

@@ -4,9 +4,9 @@ use std::collections::BTreeSet;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Arc, OnceLock};
 
-use foldhash::HashMap;
 use parking_lot::Mutex;
 use posthouse_relay_rules::mailbox::MailboxKey;
+use posthouse_relay_store::maps::HashMap;
 use posthouse_spec::client::socket::EphemeralPush;
 use posthouse_spec::limits::MAX_DEVICES;
 use posthouse_spec::{AccountId, DeviceId};

@@ -3,13 +3,13 @@
 
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
-use foldhash::{HashMap, HashMapExt as _};
 use posthouse_crypto::{Account, IdentityError};
 use posthouse_spec::account::Event;
 use posthouse_spec::{AccountId, EventHash, Signed};
 use tokio::sync::{Semaphore, SemaphorePermit};
 
 use crate::blocking;
+use crate::maps::HashMap;
 
 /// Approximate maximum size of the cache in bytes. A larger cache is cleared.
 const MAX_BYTES: usize = 32 * 1024 * 1024;
@@ -34,7 +34,7 @@ struct Cache {
 
 impl Default for CheckedChains {
     fn default() -> Self {
-        let cache = Cache { accounts: HashMap::new(), bytes: 0 };
+        let cache = Cache { accounts: HashMap::default(), bytes: 0 };
         Self { cache: Mutex::new(cache), long_checks: Semaphore::new(1) }
     }
 }
@@ -74,7 +74,7 @@ impl CheckedChains {
         self.cache.lock().unwrap_or_else(|poisoned| {
             self.cache.clear_poison();
             let mut cache = PoisonError::into_inner(poisoned);
-            (cache.accounts, cache.bytes) = (HashMap::new(), 0);
+            (cache.accounts, cache.bytes) = (HashMap::default(), 0);
             cache
         })
     }

@@ -1,10 +1,11 @@
 //! Acknowledgements of devices that the writer has not applied yet. Nobody waits for them, because
 //! a device repeats its position when it connects. Only the last one of each device matters.
 
-use foldhash::HashMap;
 use parking_lot::Mutex;
 use posthouse_relay_rules::mailbox::MailboxKey;
 use posthouse_spec::MailboxSeq;
+
+use crate::maps::HashMap;
 
 /// The last acknowledged position of each device.
 #[derive(Debug, Default)]

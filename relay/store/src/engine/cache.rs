@@ -4,7 +4,6 @@
 use std::collections::HashSet;
 use std::sync::Arc;
 
-use foldhash::{HashMap, HashMapExt as _};
 use posthouse_relay_rules::lane::Ledger;
 use posthouse_relay_rules::mailbox::{DeviceState, MailboxKey, NumberWindow};
 use posthouse_relay_rules::quota::Backlog;
@@ -12,6 +11,7 @@ use posthouse_relay_rules::room::Roster;
 use posthouse_spec::room::RoomContext;
 use posthouse_spec::{AccountId, Domain, Epoch, Incarnation, LaneSeq, MailboxSeq, RoomId, SlotChange};
 
+use crate::maps::HashMap;
 use crate::types::{IncomingLaneId, LaneId};
 
 /// Maximum entries of each cache. A larger cache is cleared.
@@ -129,7 +129,7 @@ impl RoomEntry {
             roster,
             muted: HashSet::new(),
             excluded,
-            past: HashMap::new(),
+            past: HashMap::default(),
         }
     }
 

@@ -2,13 +2,13 @@
 //! the commit.
 
 use bytes::Bytes;
-use foldhash::{HashMap, HashSet};
 use posthouse_relay_rules::mailbox::MailboxKey;
 use posthouse_spec::envelope::LaneClass;
 use posthouse_spec::{Domain, Incarnation, LaneSeq, MailboxSeq, Millis, RoomId};
 
 use super::items::{DeferredItem, NewItem};
 use super::recent_queue::QueueEntry;
+use crate::maps::{HashMap, HashSet};
 use crate::types::{IncomingLaneId, LaneId, LaneIncarnation};
 
 /// Changes that are not written yet.

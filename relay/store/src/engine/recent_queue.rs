@@ -12,9 +12,9 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
 use bytes::Bytes;
-use foldhash::{HashMap, HashMapExt as _};
 use posthouse_relay_rules::mailbox::MailboxKey;
 
+use crate::maps::HashMap;
 use crate::types::LaneIncarnation;
 
 /// Maximum bytes by which a device may be behind.
@@ -139,7 +139,7 @@ impl RecentQueues<LaneIncarnation> {
 impl<K: Hash + Eq> RecentQueues<K> {
     fn with_limit(max_bytes_each: usize) -> Self {
         Self {
-            inner: Mutex::new(Inner { queues: HashMap::new(), bytes: Arc::default(), watches: 0 }),
+            inner: Mutex::new(Inner { queues: HashMap::default(), bytes: Arc::default(), watches: 0 }),
             max_bytes_each,
         }
     }

@@ -8,7 +8,6 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 
 use bytes::Bytes;
-use foldhash::HashMap;
 use futures::future::BoxFuture;
 use posthouse_crypto::mark::MarkKey;
 use posthouse_relay_rules::mailbox::MailboxKey;
@@ -27,6 +26,7 @@ use super::query::Query;
 use super::recent_queue::RecentQueues;
 use super::record::{CursorRow, DeviceRow, LaneRow, Record, delete_unreferenced, empty_mailboxes};
 use super::unsettled::{MAX_BYTES, Unsettled};
+use crate::maps::HashMap;
 use crate::types::{LaneId, LaneIncarnation};
 
 /// State that the writer shares with the [`Store`](crate::Store) handles.

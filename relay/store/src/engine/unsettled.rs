@@ -7,12 +7,12 @@
 use std::collections::VecDeque;
 use std::time::{Duration, Instant};
 
-use foldhash::{HashMap, HashSet};
 use posthouse_relay_rules::mailbox::MailboxKey;
 use posthouse_spec::{LaneSeq, MailboxSeq};
 
 use super::items::NewItem;
 use super::record::{CursorRow, DeviceRow, Record};
+use crate::maps::{HashMap, HashSet};
 use crate::types::{IncomingLaneId, LaneId};
 
 /// Maximum time until a change is settled. Tests settle explicitly.

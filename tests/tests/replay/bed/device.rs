@@ -72,6 +72,9 @@ impl Device {
                             println!("    {name} is told: {}: {}", notice.code, notice.detail);
                             notices.lock().push(notice);
                         }
+                        Event::Failed { code, reason, .. } => {
+                            println!("    a message of {name} fails: {code}: {reason}")
+                        }
                         Event::History(progress) if !progress.incoming && progress.percent > 0 => {
                             history.notify_waiters()
                         }

@@ -23,7 +23,6 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/epoll.h>
-#include <sys/personality.h>
 #include <sys/random.h>
 #include <sys/syscall.h>
 #include <unistd.h>
@@ -72,7 +71,9 @@ static int64_t nanoseconds(const struct timespec *time) {
 }
 
 int clock_gettime(clockid_t clock, struct timespec *time) {
-    int64_t reading = (now += READING) + origin(clock == CLOCK_REALTIME || clock == CLOCK_REALTIME_COARSE);
+    /* Logs use this clock, so that they do not change the run. */
+    if (clock != CLOCK_TAI) now += READING;
+    int64_t reading = now + origin(clock == CLOCK_REALTIME || clock == CLOCK_REALTIME_COARSE);
     *time = (struct timespec){reading / SECOND, reading % SECOND};
     return 0;
 }
@@ -136,7 +137,7 @@ static struct thread *choose(void) {
 
 static void await_turn(struct thread *self) {
     while (sem_wait(&self->turn) < 0) {}
-    /* An ending thread returns its stack after its turn. Addresses seed some hash tables, so this must not race. */
+    /* An ending thread returns its stack and its result after its turn. */
     if (unjoined) {
         REAL(pthread_join)(unjoined->id, &unjoined->value);
         unjoined->is_used = !unjoined->is_detached;
@@ -327,11 +328,7 @@ int getaddrinfo(const char *name, const char *service, const struct addrinfo *hi
     return EAI_NONAME;
 }
 
-__attribute__((constructor)) static void start(int count, char **arguments) {
-    (void)count;
-    /* Where the system refuses fixed addresses, a seed runs all the same, but may not replay. */
-    int persona = personality(0xffffffff);
-    if (!(persona & ADDR_NO_RANDOMIZE) && personality(persona | ADDR_NO_RANDOMIZE) >= 0) execv(arguments[0], arguments);
+__attribute__((constructor)) static void start(void) {
     /* Threads take turns fastest on one core, and if the next one does not interrupt the one that wakes it. */
     sched_setscheduler(0, SCHED_BATCH, &(struct sched_param){0});
     cpu_set_t core;

@@ -5,6 +5,11 @@ use std::process::{Command, Stdio};
 use std::sync::OnceLock;
 use std::time::{Duration, Instant};
 
+use nix::time::ClockId;
+use tracing_subscriber::filter::Targets;
+use tracing_subscriber::fmt::format::Writer;
+use tracing_subscriber::prelude::*;
+
 use super::relay::copy_folder;
 use super::world::World;
 
@@ -36,7 +41,7 @@ impl Run {
 /// Runs a fixed sequence of events. `POSTHOUSE_REPLAY_SEED` chooses other keys and another order of the threads.
 pub(crate) fn story(events: impl AsyncFnOnce(&mut World)) {
     if !is_inside(events) {
-        let run = run(&test_name(), variable("POSTHOUSE_REPLAY_SEED").unwrap_or(0), None);
+        let run = run(&test_name(), variable("POSTHOUSE_REPLAY_SEED").unwrap_or(0), None, None);
         println!("{}", run.output);
         assert!(run.passed, "the story has failed");
     }
@@ -47,7 +52,7 @@ pub(crate) fn is_inside(events: impl AsyncFnOnce(&mut World)) -> bool {
     let Some(seed) = variable(SEED) else { return false };
     calibrate();
     if let Ok(filter) = std::env::var(LOG) {
-        tracing_subscriber::fmt().with_env_filter(filter).with_ansi(false).with_thread_names(true).init();
+        start_logs(&filter);
     }
     // Unwinding would wait for the threads of the relays.
     std::panic::set_hook(Box::new(|panic| {
@@ -63,6 +68,17 @@ pub(crate) fn is_inside(events: impl AsyncFnOnce(&mut World)) -> bool {
     }))
 }
 
+/// Prints logs without changing the run. `EnvFilter` would change it, because each new hash table shifts the keys of all later ones.
+fn start_logs(filter: &str) {
+    let time: fn(&mut Writer<'_>) -> std::fmt::Result = |line| {
+        let now = ClockId::CLOCK_TAI.now().map_err(|_| std::fmt::Error)?;
+        write!(line, "{:.6}", Duration::from(now).as_secs_f64())
+    };
+    let lines = tracing_subscriber::fmt::layer().with_timer(time).with_ansi(false).with_thread_names(true);
+    let targets: Targets = filter.parse().expect("a filter such as posthouse_client=debug");
+    tracing_subscriber::registry().with(lines).with(targets).init();
+}
+
 /// The clock of the relay's metrics compares itself once with the processor's real counter, for as long as it takes to agree. This
 /// makes that take exactly one virtual second.
 fn calibrate() {
@@ -71,8 +87,9 @@ fn calibrate() {
     std::thread::sleep(Duration::from_secs(1) - began.elapsed());
 }
 
-/// Runs a test of this program on the machine. It begins with the files that an `earlier` run has left, if there is one.
-pub(crate) fn run(test: &str, seed: u64, earlier: Option<&Run>) -> Run {
+/// Runs a test of this program on the machine. It begins with the files that an `earlier` run has left, if there is one. `logs` is
+/// the filter that applies unless the environment has one.
+pub(crate) fn run(test: &str, seed: u64, earlier: Option<&Run>, logs: Option<&str>) -> Run {
     let folder = posthouse_tests::temporary_folder("posthouse-").expect("a folder");
     if let Some(earlier) = earlier {
         copy_folder(earlier.folder.path(), folder.path());
@@ -81,14 +98,15 @@ pub(crate) fn run(test: &str, seed: u64, earlier: Option<&Run>) -> Run {
     let file = std::fs::File::create(&output).expect("a file");
     let mut command = Command::new(std::env::current_exe().expect("this program"));
     command.args([test, "--exact", "--include-ignored", "--nocapture", "--test-threads=1", "--quiet"]);
-    command.env_clear().envs(std::env::var(LOG).map(|filter| (LOG, filter)));
+    command.env_clear().envs(std::env::var(LOG).ok().as_deref().or(logs).map(|filter| (LOG, filter)));
     command
         .env("LD_PRELOAD", library())
         .env("GLIBC_TUNABLES", ALLOCATOR)
         .env(SEED, seed.to_string())
         .env("POSTHOUSE_OVERRIDES", "overrides.toml");
     // Each start of a client or relay would otherwise read all root certificates of the system.
-    std::fs::write(folder.path().join("root.pem"), root_certificate()).expect("the folder is writable");
+    let root = rcgen::generate_simple_self_signed([]).expect("a certificate").cert.pem();
+    std::fs::write(folder.path().join("root.pem"), root).expect("the folder is writable");
     command.env("SSL_CERT_FILE", "root.pem");
     command.current_dir(folder.path()).stdin(Stdio::null());
     command.stdout(file.try_clone().expect("a file")).stderr(file);
@@ -103,14 +121,6 @@ pub(crate) fn run(test: &str, seed: u64, earlier: Option<&Run>) -> Run {
         output.push_str(&format!("seed {seed} ended with {ended:?}\n"));
     }
     Run { passed: passed && output.trim_end().ends_with("passed"), output, folder }
-}
-
-/// Returns a certificate that always has the same length, so that the addresses of later allocations do not vary.
-fn root_certificate() -> String {
-    let key = rcgen::KeyPair::generate_for(&rcgen::PKCS_ED25519).expect("a key");
-    let mut root = rcgen::CertificateParams::default();
-    root.serial_number = Some(1.into());
-    root.self_signed(&key).expect("a certificate").pem()
 }
 
 pub(crate) fn test_name() -> String {
@@ -136,12 +146,4 @@ fn library() -> &'static Path {
         std::fs::rename(new, &library).expect("the folder is writable");
         library
     })
-}
-
-/// Checks whether the system lets a process switch off random addresses, which seed some hash tables.
-pub(crate) fn has_fixed_addresses() -> bool {
-    Command::new("setarch")
-        .args(["--addr-no-randomize", "true"])
-        .status()
-        .is_ok_and(|status| status.success())
 }

@@ -26,11 +26,12 @@ const BEGINNINGS: usize = 8;
 const PREPARATION: u64 = 1 << 31;
 
 /// Runs a life. Many share one preparation, which takes a third of the time of a life.
-fn run(test: &str, seed: u64, beginnings: &[OnceLock<Run>; BEGINNINGS]) -> Run {
+fn run(test: &str, seed: u64, beginnings: &[OnceLock<Run>; BEGINNINGS], logs: Option<&str>) -> Run {
     let number = seed % BEGINNINGS as u64;
-    let prepared = beginnings[number as usize].get_or_init(|| machine::run(test, PREPARATION + number, None));
+    let prepared =
+        beginnings[number as usize].get_or_init(|| machine::run(test, PREPARATION + number, None, None));
     assert!(prepared.passed, "{}", prepared.output);
-    machine::run(test, seed, Some(prepared))
+    machine::run(test, seed, Some(prepared), logs)
 }
 
 async fn live(world: &mut World) {
@@ -77,7 +78,7 @@ fn the_invariants_hold() {
     if !is_inside(live) {
         let (test, beginnings) = (test_name(), Default::default());
         for_each_seed(SEEDS, |seed| {
-            let run = run(&test, seed, &beginnings);
+            let run = run(&test, seed, &beginnings, None);
             if variable("POSTHOUSE_REPLAY_SEED").is_some() {
                 println!("{}", run.output);
             }
@@ -97,20 +98,16 @@ fn the_invariants_hold() {
     }
 }
 
+/// The second run has other memory addresses, and the logs that a developer would turn on to find a fault.
 #[test]
 fn a_seed_replays_exactly() {
     if is_inside(live) {
         return;
     }
-    if !machine::has_fixed_addresses() {
-        return posthouse_tests::tools::not_permitted(
-            "a process without random addresses",
-            "Allow the system call `personality`.",
-        );
-    }
     let (test, first, second) = (test_name(), Default::default(), Default::default());
     for_each_seed(1, |seed| {
-        let (one, other) = (run(&test, seed, &first), run(&test, seed, &second));
+        let (one, other) =
+            (run(&test, seed, &first, None), run(&test, seed, &second, Some("posthouse=debug")));
         let (one, other) = (one.trace(), other.trace());
         assert!(one.len() > 20, "{one:?}");
         (one != other).then(|| {
