@@ -16,8 +16,8 @@ use posthouse_spec::client::http::{
     LoginResponse,
 };
 use posthouse_spec::limits::{MAX_BLOB_CHUNK, MAX_CLOCK_SKEW_MS, MAX_HTTP_BODY};
-use posthouse_spec::manifest::{Manifest, WELL_KNOWN_PATH};
-use posthouse_spec::{BlobName, Millis, Signed};
+use posthouse_spec::manifest::{CHAIN_PATH, Manifest, WELL_KNOWN_PATH};
+use posthouse_spec::{BlobName, ManifestSeq, Millis, Signed};
 use reqwest::header::RANGE;
 use reqwest::{Method, RequestBuilder, StatusCode};
 use serde::Serialize;
@@ -118,7 +118,20 @@ impl Relay {
 
     /// Fetches the relay's own manifest, without verifying it.
     pub(crate) async fn manifest(&self, doing: &str) -> Result<Signed<Manifest>, ClientError> {
-        let bytes = self.fetch(doing, self.request(Method::GET, WELL_KNOWN_PATH, None::<&()>)).await?;
+        self.fetch_manifest(doing, WELL_KNOWN_PATH).await
+    }
+
+    /// Fetches one of the relay's earlier manifests, without verifying it.
+    pub(crate) async fn manifest_at(
+        &self,
+        doing: &str,
+        seq: ManifestSeq,
+    ) -> Result<Signed<Manifest>, ClientError> {
+        self.fetch_manifest(doing, &format!("{CHAIN_PATH}/{seq}")).await
+    }
+
+    async fn fetch_manifest(&self, doing: &str, path: &str) -> Result<Signed<Manifest>, ClientError> {
+        let bytes = self.fetch(doing, self.request(Method::GET, path, None::<&()>)).await?;
         Signed::from_bytes(bytes.into()).map_err(|fault| self.wrong(doing, &fault.to_string()))
     }
 

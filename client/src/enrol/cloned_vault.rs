@@ -13,7 +13,7 @@ use crate::connection::Relay;
 use crate::error::ClientError;
 use crate::vault::Vault;
 use crate::vault::account::owner::Owner;
-use crate::vault::account::{device_names, enrolments, history_transfers};
+use crate::vault::account::{device_names, enrolments, history_transfers, owner};
 use crate::vault::people::relays;
 
 /// Action for error texts.
@@ -64,11 +64,9 @@ async fn enrol_again(vault: &Vault, relay: &Relay, owner: &Owner) -> Result<(), 
     let mut tx = vault.begin().await?;
     // A pending history transfer was meant for the old device.
     history_transfers::end(tx.db()?).await?;
-    finish_enrolment(
-        &mut tx,
-        Enrolment { alias, relay_url: &owner.relay_url, lookup: &lookup, account: &account, keys },
-    )
-    .await?;
+    finish_enrolment(&mut tx, Enrolment { alias, relay, lookup: &lookup, account: &account, keys }).await?;
+    // The URL of `relay` may come from the overrides file.
+    owner::set_relay_url(tx.db()?, &owner.relay_url).await?;
     if let Some(name) = name {
         device_names::put(tx.db()?, &device, &name).await?;
     }

@@ -1,11 +1,13 @@
 //! Last step of every enrolment: assigning the vault to the new device.
 
-use posthouse_crypto::{Account, follow};
+use posthouse_crypto::Account;
 use posthouse_spec::Alias;
 
 use super::account_chain::AccountLookup;
 use crate::clock;
+use crate::connection::Relay;
 use crate::error::{ClientError, VaultError};
+use crate::identity::manifest_chain::follow_unauthenticated;
 use crate::vault::Tx;
 use crate::vault::account::enrolments::NewDeviceKeys;
 use crate::vault::account::owner::{OwnAccount, Owner};
@@ -17,7 +19,7 @@ use crate::vault::rooms::successors;
 /// New identity of a vault.
 pub(crate) struct Enrolment<'a> {
     pub(crate) alias: &'a Alias,
-    pub(crate) relay_url: &'a str,
+    pub(crate) relay: &'a Relay,
     /// Verified account record of the relay.
     pub(crate) lookup: &'a AccountLookup,
     /// Account whose chain contains the new device.
@@ -29,13 +31,12 @@ pub(crate) struct Enrolment<'a> {
 /// Assigns a vault to a new device. The history stays, and the vault waits to be added to its
 /// rooms. The vault must be opened again afterwards.
 pub(crate) async fn finish_enrolment(tx: &mut Tx<'_>, enrolled: Enrolment<'_>) -> Result<(), ClientError> {
-    let Enrolment { alias, relay_url, lookup, account, keys } = enrolled;
-    let now = clock::now();
+    let Enrolment { alias, relay, lookup, account, keys } = enrolled;
+    let (now, relay_url) = (clock::now(), relay.url().as_str());
     let db = tx.db()?;
     let pinned = relays::pinned(&mut *db, &alias.domain).await?;
-    follow(&alias.domain, pinned.as_ref(), &lookup.manifest).map_err(|fault| {
-        ClientError::UntrustedRelay { domain: alias.domain.clone(), why: fault.to_string() }
-    })?;
+    // This can ask the relay. Nothing else uses the vault yet, and a linked device gets its pin only in this transaction.
+    follow_unauthenticated(relay, &alias.domain, pinned.as_ref(), &lookup.manifest).await?;
     relays::pin(&mut *db, &alias.domain, &lookup.manifest, now).await?;
     if owner::load(&mut *db).await?.is_none() {
         let binding = lookup.record.binding.peek().map_err(|fault| unfit(&fault))?;

@@ -126,8 +126,8 @@ impl NewDeviceLink {
                     history_transfers::set_progress(tx.db()?, &history_chunk::nothing(&taken.wanted)).await?;
                 }
             }
-            let (relay_url, account) = (relay.url().as_str(), &lookup.known.account);
-            finish_enrolment(&mut tx, Enrolment { alias, relay_url, lookup: &lookup, account, keys }).await?;
+            let account = &lookup.known.account;
+            finish_enrolment(&mut tx, Enrolment { alias, relay, lookup: &lookup, account, keys }).await?;
             device_names::put(tx.db()?, &device, self.name.as_str()).await?;
             Ok(tx.commit().await?)
         })

@@ -50,13 +50,12 @@ pub(crate) fn recover<'a>(
         let account = account_chain::extend(relay, alias, before, DOING, &wanted).await?;
         let gone = if old == OldDevices::Revoke { account.revoked_since(known) } else { Vec::new() };
         let mut tx = vault.begin().await?;
-        let relay_url = relay.url().as_str();
         // A pending history transfer was meant for the old device.
         history_transfers::end(tx.db()?).await?;
         if account.devices().len() > 1 && history_transfers::last_local_id(tx.db()?).await? == 0 {
             history_transfers::request_history(tx.db()?, account.seq().0).await?;
         }
-        finish_enrolment(&mut tx, Enrolment { alias, relay_url, lookup, account: &account, keys }).await?;
+        finish_enrolment(&mut tx, Enrolment { alias, relay, lookup, account: &account, keys }).await?;
         backup_key::put(tx.db()?, code).await?;
         device_names::put(tx.db()?, &device, name).await?;
         tx.commit().await?;

@@ -7,7 +7,7 @@
 use std::path::Path;
 
 use posthouse_crypto::identity::genesis;
-use posthouse_crypto::{Account, RecoveryCode, SealSecret, SigningKey, Verified, follow, verify};
+use posthouse_crypto::{Account, RecoveryCode, SealSecret, SigningKey, Verified, verify};
 use posthouse_runtime::fs;
 use posthouse_spec::account::{AliasBinding, AliasClaim, Chain, DeviceKeys};
 use posthouse_spec::cbor::List;
@@ -22,6 +22,7 @@ use crate::clock;
 use crate::connection::{Relay, RelayUrl};
 use crate::error::history::HistoryError;
 use crate::error::{ClientError, VaultError};
+use crate::identity::manifest_chain::follow_unauthenticated;
 use crate::vault::Vault;
 use crate::vault::account::enrolments::NewDeviceKeys;
 use crate::vault::account::owner::{OwnAccount, Owner};
@@ -116,8 +117,7 @@ pub(crate) async fn fetch_manifest(
         let (url, expected) = (relay.url().as_str().to_owned(), domain.clone());
         return Err(ClientError::OtherRelay { url, expected, found });
     }
-    let manifest = follow(domain, pinned, &offered)
-        .map_err(|fault| ClientError::UntrustedRelay { domain: domain.clone(), why: fault.to_string() })?;
+    let manifest = follow_unauthenticated(relay, domain, pinned, &offered).await?;
     Ok((offered, manifest))
 }
 

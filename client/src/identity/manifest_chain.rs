@@ -15,6 +15,7 @@ use posthouse_spec::{Domain, ManifestSeq, Signed};
 use reqwest::Method;
 
 use crate::clock;
+use crate::connection::Relay;
 use crate::context::Context;
 use crate::error::{ClientError, VaultError};
 use crate::vault::db::sql::SqliteConnection;
@@ -23,6 +24,7 @@ use crate::vault::people::relays;
 /// Maximum number of links that are fetched for one manifest. A relay that changes its keys daily
 /// can still be followed after months.
 const MAX_FETCHED_LINKS: u64 = 256;
+const TOO_MANY_LINKS: &str = "it has changed its keys too often since the last contact";
 
 /// Result of checking a decision with the stored manifests.
 pub(crate) enum SignatureCheck {
@@ -80,37 +82,77 @@ pub(crate) fn verified(
 }
 
 /// Follows the pinned manifest to this one, fetches missing links, and pins it.
+///
+/// Other look-ups can advance the pin during any request. So a fault counts against the relay only if the pin is where it was before
+/// that request.
 pub(crate) async fn follow_relay(
     context: &Context,
     domain: &Domain,
     manifest: &Signed<Manifest>,
 ) -> Result<Verified<Manifest>, ClientError> {
-    match pin_if_valid(context, domain, manifest).await? {
-        Ok(taken) => return Ok(taken),
-        Err((pinned, ManifestFault::Root)) => {
-            let claimed = manifest.peek().map_err(|fault| untrusted(domain, &fault))?;
-            let mut seq = pinned.next();
-            for _ in 0..MAX_FETCHED_LINKS {
-                if seq > claimed.previous_seq() {
-                    break;
+    let (mut manifest, mut asked_at) = (manifest.clone(), None);
+    for _ in 0..=MAX_FETCHED_LINKS {
+        let (pinned, fault) = match pin_if_valid(context, domain, &manifest).await? {
+            Ok(taken) => return Ok(taken),
+            Err(refused) => refused,
+        };
+        match fault {
+            ManifestFault::Root if manifest.peek().is_ok_and(|claimed| pinned < claimed.previous_seq()) => {
+                let link = fetch_link(context, domain, pinned.next()).await?;
+                let (reached, fault) = match pin_if_valid(context, domain, &link).await? {
+                    Ok(link) => (link.seq, fault),
+                    Err(refused) => refused,
+                };
+                if reached == pinned {
+                    return Err(untrusted(domain, &fault));
                 }
-                let link = fetch_link(context, domain, seq).await?;
-                let link = pin_if_valid(context, domain, &link)
-                    .await?
-                    .map_err(|(_, fault)| untrusted(domain, &fault))?;
-                seq = link.seq.max(seq).next();
             }
+            ManifestFault::RolledBack { .. } if asked_at != Some(pinned) => {
+                asked_at = Some(pinned);
+                manifest = fetch_manifest(context, domain, &format!("/v1/relays/{domain}")).await?;
+            }
+            _ => return Err(untrusted(domain, &fault)),
         }
-        Err((_, ManifestFault::RolledBack { .. })) => {
-            // A later answer may have overtaken this one. Only a relay that repeats the old manifest has gone back to it.
-            let newest = fetch_manifest(context, domain, &format!("/v1/relays/{domain}")).await?;
-            return pin_if_valid(context, domain, &newest)
-                .await?
-                .map_err(|(_, fault)| untrusted(domain, &fault));
-        }
-        Err((_, fault)) => return Err(untrusted(domain, &fault)),
     }
-    pin_if_valid(context, domain, manifest).await?.map_err(|(_, fault)| untrusted(domain, &fault))
+    Err(untrusted(domain, &TOO_MANY_LINKS))
+}
+
+/// Follows the manifest that came with an account record. If the key that has signed the record was replaced meanwhile, the error is
+/// temporary, so that the look-up is repeated.
+pub(crate) async fn follow_for_record(
+    context: &Context,
+    doing: &str,
+    domain: &Domain,
+    manifest: &Signed<Manifest>,
+) -> Result<Verified<Manifest>, ClientError> {
+    let newest = follow_relay(context, domain, manifest).await?;
+    if manifest.peek().is_ok_and(|sent| sent.ordering != newest.ordering) {
+        return Err(context
+            .relay
+            .wrong(doing, &format!("{domain} has replaced its key meanwhile; try again")));
+    }
+    Ok(newest)
+}
+
+/// Checks that a relay's own manifest follows the pinned one. It fetches missing links without a session, and stores nothing.
+pub(crate) async fn follow_unauthenticated(
+    relay: &Relay,
+    domain: &Domain,
+    pinned: Option<&Signed<Manifest>>,
+    manifest: &Signed<Manifest>,
+) -> Result<Verified<Manifest>, ClientError> {
+    let newest = follow(domain, None, manifest).map_err(|fault| untrusted(domain, &fault))?;
+    let Some(pinned) = pinned else { return Ok(newest) };
+    let mut reached = verified(domain, pinned)?;
+    for _ in 0..=MAX_FETCHED_LINKS {
+        match follow(domain, Some(reached.signed()), manifest) {
+            Err(ManifestFault::Root) if reached.seq < newest.previous_seq() => {}
+            decided => return decided.map_err(|fault| untrusted(domain, &fault)),
+        }
+        let link = relay.manifest_at("follow the keys of the relay", reached.seq.next()).await?;
+        reached = follow(domain, Some(reached.signed()), &link).map_err(|fault| untrusted(domain, &fault))?;
+    }
+    Err(untrusted(domain, &TOO_MANY_LINKS))
 }
 
 /// Pins a manifest if it directly follows the pinned one. Otherwise returns the position of the

@@ -142,7 +142,7 @@ async fn look_up_current(context: &Context, alias: &Alias) -> Result<KnownAccoun
     let untrusted = |why: String| ClientError::UntrustedAccount { alias: alias.clone(), why };
     let manifest: Signed<Manifest> =
         answer.manifest.read().map_err(|fault| untrusted(format!("their relay's manifest: {fault}")))?;
-    let manifest = follow_relay(context, &alias.domain, &manifest).await?;
+    let manifest = manifest_chain::follow_for_record(context, &doing, &alias.domain, &manifest).await?;
     let record: AccountRecord = answer.record.read().map_err(|fault| untrusted(fault.to_string()))?;
     let found = read_record(context, &record, Some(alias), &manifest, &untrusted).await?;
     let id = match &found {
@@ -311,7 +311,7 @@ pub(crate) async fn find_account(
         let untrusted = |why: String| ClientError::UntrustedMember { home: home.clone(), why };
         let manifest: Signed<Manifest> =
             answer.manifest.read().map_err(|fault| untrusted(format!("its manifest: {fault}")))?;
-        let manifest = follow_relay(context, &home, &manifest).await?;
+        let manifest = manifest_chain::follow_for_record(context, &doing, &home, &manifest).await?;
         let record: AccountRecord = answer.record.read().map_err(|fault| untrusted(fault.to_string()))?;
         next = match read_record(context, &record, None, &manifest, &untrusted).await? {
             Whereabouts::Left(id, new) if id == *account => new,

@@ -220,6 +220,10 @@ impl State {
             )),
             ("POST", ["sessions"]) => Ok(r#"{"token":"t","expires":1}"#.to_owned()),
             ("GET", ["relays", _]) => Ok(format!(r#"{{"manifest":{}}}"#, self.manifest())),
+            ("GET", ["relays", _, "manifests", seq]) => {
+                let link = &self.world.links[seq.parse::<usize>().expect("a position") - 1];
+                Ok(format!(r#"{{"manifest":{}}}"#, json(&Base64::of(link))))
+            }
             ("GET", ["aliases", alias]) => {
                 let known = self.people.iter().find(|(_, known)| known.alias == *alias);
                 let account = known.map(|(account, _)| *account);

@@ -1,14 +1,17 @@
 //! A hub that replaces its ordering key. Decisions with the new key are valid. Decisions with the
 //! old key are valid only until the room has seen a newer one.
 
-use posthouse_spec::{Epoch, RoomId};
+use std::task::Poll;
+
+use posthouse_spec::{Epoch, Millis, RoomId};
 
 use super::hub::Hub;
 use super::world::{Person, World};
-use crate::identity::manifest_chain::follow_relay;
+use crate::identity::manifest_chain::{follow_for_record, follow_relay};
 use crate::model::event::Event;
 use crate::rooms::client_tx::ClientTx;
 use crate::rooms::decrypt;
+use crate::vault::people::relays;
 use crate::vault::rooms::room;
 
 /// Creates two people with a common room.
@@ -128,6 +131,34 @@ async fn an_overtaken_manifest_is_a_rollback_only_if_the_relay_repeats_it() {
 
     follow(second.signed()).await.expect("pinned");
     assert_eq!(follow(first.signed()).await.expect("asked again").seq, second.seq);
+    let overtaken = follow_for_record(alice.context(), "find Bob", &first.domain, first.signed()).await;
+    assert!(overtaken.expect_err("its record has the old key").is_temporary());
     follow(later.manifest.signed()).await.expect("pinned");
     assert!(follow(second.signed()).await.expect_err("a rollback").to_string().contains("rolled-back"));
+}
+
+#[tokio::test]
+async fn a_link_that_another_look_up_has_overtaken_is_no_rollback() {
+    let mut world = World::new();
+    world.replace_all_keys();
+    world.replace_all_keys();
+    let (first, newest) = (world.links[0].clone(), world.manifest.clone());
+    let hub = Hub::new(world).await;
+    let alice = hub.person("alice", 0).await;
+    let mut tx = alice.context().vault.begin().await.expect("a transaction");
+    relays::pin(tx.db().expect("db"), &newest.domain, &first, Millis(1)).await.expect("written");
+    tx.commit().await.expect("durable");
+    let follow = || Box::pin(follow_relay(alice.context(), &newest.domain, newest.signed()));
+
+    let mut slow = follow();
+    std::future::poll_fn(|task| {
+        if hub.asked().iter().any(|request| request.ends_with("/manifests/2")) {
+            return Poll::Ready(());
+        }
+        assert!(slow.as_mut().poll(task).is_pending(), "it needs the second manifest");
+        Poll::Pending
+    })
+    .await;
+    assert_eq!(follow().await.expect("a valid chain").seq, newest.seq);
+    assert_eq!(slow.await.expect("the same chain").seq, newest.seq);
 }

@@ -57,6 +57,9 @@ const EVENTS: usize = 4096;
 /// A hub with its keys.
 pub(crate) struct World {
     root: SigningKey,
+    next_root: SigningKey,
+    /// The earlier manifests, in order.
+    pub(crate) links: Vec<Signed<Manifest>>,
     ordering: SigningKey,
     pub(crate) manifest: Verified<Manifest>,
 }
@@ -123,7 +126,7 @@ impl World {
             after: None,
         });
         let manifest = follow(&domain, None, &manifest).expect("a first manifest");
-        Self { root, ordering, manifest }
+        Self { root, next_root: next, ordering, manifest, links: Vec::new() }
     }
 
     /// Replaces the ordering key with a new manifest.
@@ -133,16 +136,30 @@ impl World {
             seq: self.manifest.seq.next(),
             previous: Some(manifest_hash(self.manifest.signed())),
             lineage: Some(lineage(&self.manifest)),
+            root: self.root.public(),
+            next_root: key_hash(&self.next_root.public()),
             ordering: self.ordering.public(),
             ..(*self.manifest).clone()
         });
+        self.links.push(self.manifest.signed().clone());
         self.manifest = follow(&self.manifest.domain, Some(self.manifest.signed()), &next).expect("the next");
+    }
+
+    pub(crate) fn replace_all_keys(&mut self) {
+        self.root = std::mem::replace(&mut self.next_root, SigningKey::generate(&mut rand::rng()));
+        self.replace_ordering();
     }
 
     /// Returns a copy of the hub with all its keys, for an attacker.
     pub(crate) fn stolen(&self) -> Self {
         let copy = |key: &SigningKey| SigningKey::from_seed(&key.seed());
-        Self { root: copy(&self.root), ordering: copy(&self.ordering), manifest: self.manifest.clone() }
+        Self {
+            root: copy(&self.root),
+            next_root: copy(&self.next_root),
+            links: self.links.clone(),
+            ordering: copy(&self.ordering),
+            manifest: self.manifest.clone(),
+        }
     }
 
     /// Creates a person whose registration this relay confirmed.

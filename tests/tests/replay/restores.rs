@@ -673,3 +673,42 @@ fn a_restore_does_not_change_the_reason_of_a_group_that_the_user_has_left() {
         assert_eq!(reason(world).await, before);
     });
 }
+
+#[test]
+fn a_message_follows_a_move_that_a_restored_relay_has_forgotten() {
+    story(async |world| {
+        world.add_people("olga@a bob@b cara@c").await;
+        world.group("olga", "bob").await;
+        world.introduce("olga", "bob").await;
+        world.offline("olga").await;
+        world.move_account("bob", "c").await.expect("the relay is open");
+        world.wait(30).await;
+        let unseen_address = world.with("bob").await;
+        world.relay("c").back_up().await;
+        world.move_account("bob", "a").await.expect("the relay is open");
+        world.wait(30).await;
+        world.online("olga").await;
+        world.wait(120).await;
+        world.relay("c").restore().await;
+        world.say("olga", &unseen_address, "found you").await;
+        world.gets("bob", &world.with("olga").await, "found you").await;
+        world.gets("olga", &world.with("bob").await, "found you").await;
+    });
+}
+
+/// Each restore from a new backup replaces the relay's root key, and the person's backup has the first one.
+#[test]
+fn a_backup_recovers_an_account_after_several_restores_of_its_relay() {
+    story(async |world| {
+        world.add_people("olga@a bob@b").await;
+        let group = world.group("olga", "bob").await;
+        world.back_up("bob").await;
+        world.offline("bob").await;
+        for _ in 0..3 {
+            world.relay("b").back_up().await;
+            world.relay("b").restore().await;
+        }
+        world.recover_from_backup("phone", "bob", OldDevices::Revoke).await;
+        world.all_hear_each_other("olga phone", &group).await;
+    });
+}
