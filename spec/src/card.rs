@@ -118,6 +118,8 @@ choice! {
         4 => Readmit(Signed<LeaveClaim>),
         /// The receiver was removed from a group. It is encrypted to the key of a device.
         5 => Removal(Signed<Removal>),
+        /// A member has left a room in which its device can no longer write. It is encrypted to the key of a device.
+        6 => Leave(Signed<LeaveClaim>),
     }
 }
 

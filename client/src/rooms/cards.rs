@@ -25,9 +25,10 @@ pub(crate) async fn take(tx: &mut ClientTx<'_>, card: &CardDelivery) -> Result<(
     match open_card(&tx.owner.seal, &card.sealed) {
         Ok(Card::Moved(moved)) => return moved_accounts::take_moved(tx, &moved).await,
         Ok(Card::Readmit(claim)) => {
-            leaving::take_card(tx, &claim).await?;
+            leaving::take_answer(tx, &claim).await?;
             return moved_accounts::take_readmit(tx, claim).await;
         }
+        Ok(Card::Leave(claim)) => return leaving::take_card(tx, claim).await,
         Ok(Card::Removal(removal)) => {
             return membership::received_cards::take_card(tx, &removal, card.received).await;
         }

@@ -145,12 +145,30 @@ pub(crate) async fn answer_invitation(
     Ok(())
 }
 
-/// Processes a leave claim in a card. The answer to an invitation does not count if somebody has added or removed the person since the leave.
-pub(super) async fn take_card(tx: &mut ClientTx<'_>, signed: &Signed<LeaveClaim>) -> Result<(), ClientError> {
+/// Processes the leave claim of a device that has missed commits. The card has no date, and in a former room its leaf may be older than a
+/// later addition, so it counts only in the current room.
+pub(super) async fn take_card(tx: &mut ClientTx<'_>, signed: Signed<LeaveClaim>) -> Result<(), ClientError> {
+    if let Ok(LeaveClaim { room, account, home: None, .. }) = signed.peek()
+        && let Some(mut room) = room::by_id(tx.vault.db()?, &room).await?
+        && room.is_group()
+        && room.is_current()
+        && tx.vault.room(&room.room).is_ok_and(|(state, _)| state.check_leave(&signed).is_ok())
+    {
+        let added = memberships::of(tx.vault.db()?, &room.chat, &account).await?.membership.time;
+        take(tx, &mut room, &account, signed, added).await?;
+    }
+    Ok(())
+}
+
+/// Processes the answer to an invitation. It does not count if somebody has added or removed the person since the leave.
+pub(super) async fn take_answer(
+    tx: &mut ClientTx<'_>,
+    signed: &Signed<LeaveClaim>,
+) -> Result<(), ClientError> {
     let Ok(LeaveClaim { room, account, leaves, home: None }) = signed.peek() else { return Ok(()) };
     let db = tx.vault.db()?;
     let Some(mut room) = room::by_id(db, &room).await?.filter(RoomRow::is_group) else { return Ok(()) };
-    let succession = successors::find(db, &room.room).await?;
+    let Some(succession) = successors::find(db, &room.room).await? else { return Ok(()) };
     let (known, moved) =
         (memberships::of(db, &room.chat, &account).await?, room::created(db, &room.room).await?);
     let moved = tx.relay_time(moved);
@@ -159,19 +177,13 @@ pub(super) async fn take_card(tx: &mut ClientTx<'_>, signed: &Signed<LeaveClaim>
         return Ok(());
     }
     let signer = state.members().into_iter().find(|leaf| PublicKey::from(leaf.member.device) == signed.kid());
-    let Some(signer) = signer.map(|leaf| leaf.member) else { return Ok(()) };
-    let has_entered = state.has_acted(signer.leaf);
+    let Some(signer) = signer.map(|leaf| leaf.member).filter(|signer| !state.has_acted(signer.leaf)) else {
+        return Ok(());
+    };
     // Nobody removes a revoked device from a former room.
     if !room.is_current() && !devices::is_active(tx, &account, &signer.device).await? {
         return Ok(());
     }
-    let Some(succession) = succession.filter(|_| !has_entered) else {
-        // The card has no date. In a former room, its leaf may be older than a later addition.
-        if room.is_current() {
-            take(tx, &mut room, &account, signed.clone(), known.membership.time).await?;
-        }
-        return Ok(());
-    };
     // Of several devices, the one that answers may not know that another one has joined again.
     let has_left = tx.vault.room(&succession.previous).is_ok_and(|(state, _)| {
         state.members().iter().any(|leaf| {

@@ -127,13 +127,16 @@ pub(super) async fn compare_all(context: &Context, emitter: &Emitter) -> Result<
     Ok(())
 }
 
-/// Closes a group for which this new device waits, if the account is no longer a member.
+/// Closes a group for which this new device waits, if the account is no longer a member. The relay knows nothing of successors, so an
+/// open invitation to one postpones this until the next comparison.
 async fn close_if_ended(context: &Context, emitter: &Emitter, room: &RoomRow) -> Result<(), ClientError> {
     let state = CompareRequest { epoch: room.epoch, commits: Vec::new() };
     if compare(context, &room.room, &state).await?.is_some_and(|answer| answer.membership_ended) {
         let mut tx = ClientTx::begin(context).await?;
         if let Some(mut room) = room::by_id(tx.vault.db()?, &room.room).await?
             && membership::recovered::is_waiting(&mut tx, &room).await?
+            && let invitations = requests::to_successors(tx.vault.db()?).await?
+            && invitations.iter().all(|request| request.continues != Some(room.room))
         {
             membership::recovered::close(&mut tx, &mut room).await?;
         }
@@ -210,16 +213,16 @@ async fn ask_members(
     let Some(CompareResponse { members, leaf_key: Some(key), .. }) = roster else { return Ok(()) };
     let leaves = List::new(Vec::from_iter(PublicKey::from_slice(&key.0))).unwrap_or_default();
     let mut tx = ClientTx::begin(context).await?;
-    let claim = match room::by_id(tx.vault.db()?, room).await?.filter(|row| row.state == RoomState::Left) {
+    let card = match room::by_id(tx.vault.db()?, room).await?.filter(|row| row.state == RoomState::Left) {
         Some(row) if leaving::repeat(&mut tx, &row, &leaves).await? => {
-            leaving::claim(&mut tx, room).filter(|_| epoch != row.epoch)
+            leaving::claim(&mut tx, room).filter(|_| epoch != row.epoch).map(Card::Leave)
         }
         Some(row) if epoch <= row.epoch.next() => None,
-        _ => Some(renewal_claim(&context.owner, room, leaves)),
+        _ => Some(Card::Readmit(renewal_claim(&context.owner, room, leaves))),
     };
     tx.commit().await?;
     context.signals.connection.notify_one();
-    let Some(card) = claim.map(Card::Readmit) else { return Ok(()) };
+    let Some(card) = card else { return Ok(()) };
     let own = context.owner.account.id();
     let others: Vec<_> =
         members.iter().filter(|member| member.account != own || members.len() == 1).collect();

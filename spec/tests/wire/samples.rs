@@ -279,6 +279,7 @@ pub(crate) fn cards() -> Vec<(&'static str, Card)> {
         ("moved", Card::Moved(moved())),
         ("readmit", Card::Readmit(signed(&LeaveClaim { home: Some(domain("c.example")), ..leave_claim() }))),
         ("removal", Card::Removal(signed(&removal()))),
+        ("leave", Card::Leave(signed(&leave_claim()))),
     ]
 }
 

@@ -300,3 +300,25 @@ fn somebody_whose_commits_have_expired_can_leave() {
 fn somebody_whose_commits_have_expired_can_leave_a_successor() {
     story(async |world| leave_after_commits_have_expired(world, true).await);
 }
+
+#[test]
+fn they_can_also_leave_a_successor_in_which_they_have_made_no_commit() {
+    story(async |world| {
+        world.add_people("olga@a adam@a bob@b").await;
+        let group = world.group("olga", "adam bob").await;
+        // Bob goes offline before he has made a commit in either successor.
+        for moves in 1..=2 {
+            world.move_group("olga", &group).await;
+            let lines =
+                async || world["bob"].count_lines(&Conversation::Room(group), "moved this group").await;
+            world.until("Bob has followed", async || lines().await == moves).await;
+        }
+        world.offline("bob").await;
+        world.change("olga", &group, "admin", "adam").await;
+        world.wait(60).await;
+        world.pass_days(32).await;
+        world["bob"].client.leave(&group).await.expect("he is a member");
+        world.online("bob").await;
+        world.until("Bob is out", async || world["olga"].members(&group).await.len() == 2).await;
+    });
+}
