@@ -57,7 +57,7 @@ pub(super) async fn run(
         let proof = begin_proof(&person, answer.send_code_to, invite).await?;
         return output.line(Line::MoveProof { proof }).await;
     }
-    if before.alias != *alias && client.plan_move().await?.relay_answers {
+    if before.alias != *alias && !client.is_copy() && client.plan_move().await?.relay_answers {
         // This only empties the old mailbox. No answer of the old relay may stop the move.
         let _ = session.refresh(options, output).await;
     }

@@ -99,22 +99,29 @@ impl Client {
         let last: Vec<u64> = rows.iter().filter_map(|row| row.listed.last).collect();
         let last = message::by_locals(db, &last).await?;
         let mut last: HashMap<u64, Message> = last.into_iter().map(|last| (last.local, last)).collect();
-        let rooms = rows.into_iter().enumerate().map(|(index, row)| {
+        let mut rooms = Vec::new();
+        for (index, row) in rows.into_iter().enumerate() {
             let last = row.listed.last.and_then(|local| last.remove(&local));
-            self.chat_room(row, last, index >= real)
-        });
-        Ok(rooms.collect())
+            rooms.push(self.chat_room(db, row, last, index >= real).await?);
+        }
+        Ok(rooms)
     }
 
-    fn chat_room(&self, mut row: ChatRow, last: Option<Message>, stands_in: bool) -> ChatRoom {
+    async fn chat_room(
+        &self,
+        db: &mut SqliteConnection,
+        mut row: ChatRow,
+        last: Option<Message>,
+        stands_in: bool,
+    ) -> Result<ChatRoom, ClientError> {
         let own = self.0.owner.account.id();
         let is_self = row.listed.row.peer == Some(own);
         if is_self {
             row.listed.alias = Some(self.0.owner.alias.clone());
         }
         let context = row.context.filter(|_| !row.listed.row.is_over());
-        ChatRoom {
-            summary: summary(row.listed, last),
+        Ok(ChatRoom {
+            summary: summary(db, row.listed, last).await?,
             stands_in,
             is_self,
             pinned: row.pinned,
@@ -132,7 +139,7 @@ impl Client {
             mentions: row.mentions,
             applicants: row.applicants,
             draft_reply_to: row.draft_reply_to,
-        }
+        })
     }
 
     /// Returns the own messages that wait or have failed, by conversation. Some have no room, so no room shows them.

@@ -64,8 +64,10 @@ use crate::rooms::slots::rounded;
 use crate::vault::Vault;
 use crate::vault::account::owner::Owner;
 use crate::vault::account::{enrolments, owner, records};
+use crate::vault::db::sql::SqliteConnection;
 use crate::vault::delivery::{receipts, slot_state};
 use crate::vault::messages::{expiry, message};
+use crate::vault::people::requests;
 use crate::vault::rooms::room;
 use crate::vault::rooms::room::ListedRoom;
 use crate::{clock, sync, vault};
@@ -345,11 +347,11 @@ impl Client {
         let last = message::by_locals(reader.db()?, &last).await?;
         let mut last: HashMap<u64, Message> =
             last.into_iter().map(|message| (message.local, message)).collect();
-        let summaries = listed.into_iter().map(|room| {
+        let mut summaries = Vec::new();
+        for room in listed {
             let last = room.last.and_then(|local| last.remove(&local));
-            summary(room, last)
-        });
-        let mut summaries: Vec<RoomSummary> = summaries.collect();
+            summaries.push(summary(reader.db()?, room, last).await?);
+        }
         summaries.sort_by_key(|room| room.archived);
         Ok(summaries)
     }
@@ -365,7 +367,7 @@ impl Client {
             Some(local) => message::by_local(reader.db()?, local).await?,
             None => None,
         };
-        Ok(summary(listed, last))
+        summary(reader.db()?, listed, last).await
     }
 
     /// Returns the unread messages by conversation. They stay unread until [`Client::mark_read`].
@@ -490,10 +492,17 @@ impl Client {
     }
 }
 
-fn summary(listed: ListedRoom, last: Option<Message>) -> RoomSummary {
-    let row = listed.row;
+async fn summary(
+    db: &mut SqliteConnection,
+    listed: ListedRoom,
+    last: Option<Message>,
+) -> Result<RoomSummary, ClientError> {
+    let mut row = listed.row;
     let is_awaited = listed.awaited && row.state == RoomState::Broken;
-    RoomSummary {
+    if is_awaited && let Some((offer, hub)) = requests::offers(db, &row.room).await?.first() {
+        row.reason = Some(format!("{} invites you to continue this group at {hub}", offer.alias));
+    }
+    Ok(RoomSummary {
         room: row.room,
         kind: row.kind,
         state: if is_awaited { RoomState::Waiting } else { row.state },
@@ -512,7 +521,7 @@ fn summary(listed: ListedRoom, last: Option<Message>) -> RoomSummary {
         archived: listed.archived,
         marked_unread: listed.marked_unread,
         draft: listed.draft,
-    }
+    })
 }
 
 /// Reads the link of an invitation. Returns `None` for an invite token.

@@ -198,8 +198,7 @@ impl<'a> ClientTx<'a> {
         if full && let Delivery::Message(_) | Delivery::Welcome(_) = item {
             return Ok(false);
         }
-        deferred::push(self.vault.db()?, room, item).await?;
-        let bytes = if let Delivery::Message(message) = item { message.body.len() as u64 } else { 0 };
+        let bytes = deferred::push(self.vault.db()?, room, item).await?;
         self.loads.insert(*room, QueueLoad { items: load.items + 1, bytes: load.bytes + bytes });
         Ok(true)
     }

@@ -51,8 +51,9 @@ pub(crate) async fn take(
 ) -> Result<(), ClientError> {
     let chain = tx.account_of(&message.account).await?;
     let authorship = authorship::of_message(tx, &message, chain.as_deref()).await?;
+    let content = MimiContent::from_cbor(&message.content);
     // Before the author is judged: their device may be missing only from the chain that is known here.
-    if let Ok(content) = MimiContent::from_cbor(&message.content) {
+    if let Ok(content) = &content {
         if let Some(Ok(Unread { chain: Some(news), .. })) = content.as_unread() {
             if tx.note_control(&message).await?.is_some() {
                 chain_news::take(tx, room, &news).await?;
@@ -71,7 +72,7 @@ pub(crate) async fn take(
             wanted_chains::want(tx.vault.db()?, &message.account, &message.home).await?;
             tx.work = true;
         }
-        return store_or_postpone(tx, room, &message).await;
+        return store_or_postpone(tx, room, &message, content.ok()).await;
     }
     let (_, standing) = contacts::alias_and_standing(tx.vault.db()?, &message.account).await?;
     if standing == Relationship::Blocked {
@@ -104,7 +105,8 @@ pub(crate) async fn attribute(
         let Some(mut room) = room::by_id(tx.vault.db()?, &message.room).await? else { continue };
         let reason = match (authorship::of_message(tx, &message, chain.as_deref()).await?, why) {
             (Authorship::Confirmed, _) => {
-                store_or_postpone(tx, &mut room, &message).await?;
+                store_or_postpone(tx, &mut room, &message, MimiContent::from_cbor(&message.content).ok())
+                    .await?;
                 continue;
             }
             (Authorship::Revoked, _) => REVOKED.to_owned(),
@@ -122,11 +124,13 @@ async fn store_or_postpone(
     tx: &mut ClientTx<'_>,
     room: &mut RoomRow,
     message: &Unattributed,
+    content: Option<MimiContent>,
 ) -> Result<(), ClientError> {
     if room.is_group()
-        && let Ok(content) = MimiContent::from_cbor(&message.content)
+        && let Some(content) = content
         && (postponed::is_deletion(&content)
             || room.is_current() && postponed::is_removal_of(&content, &tx.owner.account.id()))
+        && room::by_id(tx.vault.db()?, &room.current).await?.is_some_and(|current| !current.is_over())
         && postponed::is_judging(tx.vault.db()?, &room.room).await?
         && unattributed::count(tx.vault.db()?, &room.room).await? < MAX_POSTPONED
     {
@@ -152,8 +156,10 @@ pub(crate) async fn resume(tx: &mut ClientTx<'_>) -> Result<(), ClientError> {
                 postponed::is_removal_of(&content, &own) && entered < stated_at(&message, &content)
             });
             let room = if closes { room::current(db, &id).await? } else { room::by_id(db, &id).await? };
-            if let Some(mut room) = room {
-                Box::pin(store(tx, &mut room, &message)).await?;
+            if let Some(mut room) = room
+                && (room.is_current() || former_rooms::admit(tx, &room, &message, true).await?)
+            {
+                Box::pin(store_admitted(tx, &mut room, &message)).await?;
             }
         }
     }
@@ -162,10 +168,18 @@ pub(crate) async fn resume(tx: &mut ClientTx<'_>) -> Result<(), ClientError> {
 
 /// Takes a message whose sender is confirmed. If it was sent again, its own room may be another one than `room`.
 async fn store(tx: &mut ClientTx<'_>, room: &mut RoomRow, message: &Unattributed) -> Result<(), ClientError> {
-    let sender = &message.account;
-    if !room.is_current() && !former_rooms::admit(tx, room, message).await? {
-        return Ok(());
+    if room.is_current() || former_rooms::admit(tx, room, message, false).await? {
+        store_admitted(tx, room, message).await?;
     }
+    Ok(())
+}
+
+async fn store_admitted(
+    tx: &mut ClientTx<'_>,
+    room: &mut RoomRow,
+    message: &Unattributed,
+) -> Result<(), ClientError> {
+    let sender = &message.account;
     if room.chat != room.room {
         expected_arrivals::remove(tx.vault.db()?, &room.room, sender).await?;
     }

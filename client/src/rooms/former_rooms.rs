@@ -8,18 +8,20 @@ use posthouse_spec::room::{Role, RoomContext};
 
 use super::client_tx::ClientTx;
 use super::membership::left_behind;
-use super::{owners, postponed, readmission};
+use super::{owners, readmission};
 use crate::error::ClientError;
 use crate::model::right::Right;
 use crate::vault::messages::unattributed::Unattributed;
 use crate::vault::rooms::room::RoomRow;
 use crate::vault::rooms::{changes, contexts, decided_rights, memberships, room};
 
-/// Checks whether a message counts, and tells its author if they were removed.
+/// Checks whether a message counts, and tells its author if they were removed. A postponed message counts even if this account's
+/// membership has ended during the wait.
 pub(super) async fn admit(
     tx: &mut ClientTx<'_>,
     room: &RoomRow,
     message: &Unattributed,
+    was_postponed: bool,
 ) -> Result<bool, ClientError> {
     let sender = &message.account;
     // If they are still awaited, their relay is back.
@@ -35,9 +37,7 @@ pub(super) async fn admit(
         || memberships::of(db, &room.chat, sender).await?.has_ended_after(message.received)
             && has_count(message);
     let counts = is_by_member
-        && (room::by_id(db, &room.current).await?.is_some_and(|current| !current.is_over())
-            || MimiContent::from_cbor(&message.content)
-                .is_ok_and(|content| postponed::is_deletion(&content)));
+        && (was_postponed || room::by_id(db, &room.current).await?.is_some_and(|current| !current.is_over()));
     if !counts && has_count(message) {
         left_behind::send_card(tx, room, sender, Some(message.received)).await?;
     }

@@ -41,6 +41,7 @@ pub(crate) async fn take(tx: &mut ClientTx<'_>, welcome: &WelcomeDelivery) -> Re
     }
     if let Some(before) = before.filter(|_| !is_void) {
         if before.answer != Answer::Blocked
+            && check(tx, welcome).is_ok()
             && requests::welcome(tx.vault.db()?, &before.room)
                 .await?
                 .is_some_and(|old| is_later(welcome, &old))

@@ -139,6 +139,9 @@ fn a_backup_does_not_vouch_for_a_successor_that_the_account_has_not_entered() {
             world["phone"].count_lines(&Conversation::Room(group), "invites you to continue").await,
             1
         );
+        let rooms = world["phone"].client.rooms().await.expect("a vault");
+        let reason = rooms.into_iter().find(|room| room.room == group).and_then(|room| room.reason);
+        assert!(reason.is_some_and(|reason| reason.contains("invites you")), "it waits for the user");
         world["phone"].client.follow_room(&group, None).await.expect("he is asked");
         world.wait(30).await;
         world.all_hear_each_other("phone adam", &group).await;
@@ -409,5 +412,27 @@ fn a_device_that_moves_the_account_learns_of_a_removal_since_its_backup() {
                 world["cara"].state(&group).await == Some(RoomState::Removed)
             })
             .await;
+    });
+}
+
+#[test]
+fn an_admin_deletes_nothing_from_the_history_of_a_former_member() {
+    story(async |world| {
+        let group = group_with_admin(world).await;
+        let chat = Conversation::Room(group);
+        world.say("bob", &chat, "the minutes").await;
+        world.gets("adam", &chat, "the minutes").await;
+        world.cut("a", "b");
+        world.move_group("olga", &group).await;
+        world.wait(60).await;
+        world.change("olga", &group, "remove", "bob").await;
+        world.wait(60).await;
+        let post = world["adam"].find(&chat, "the minutes").await.expect("he has it");
+        world["adam"].client.delete(post.local).await.expect("he is an admin");
+        world.wait(5).await;
+        world.restore_links();
+        world.until("Olga has deleted it", async || !world["olga"].has_anywhere("the minutes").await).await;
+        world.wait(60).await;
+        assert!(world["bob"].has_anywhere("the minutes").await);
     });
 }

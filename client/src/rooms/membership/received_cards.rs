@@ -145,13 +145,13 @@ async fn obey_card(
     };
     let (Some(mut current), Ok(removal)) = (current, signed.peek()) else { return Ok(()) };
     if recovered::is_waiting(tx, &current).await? {
-        return recovered::close(tx, &mut current).await;
-    }
-    if returns::fall_back(tx, &current).await? {
+        recovered::close(tx, &mut current).await?;
+    } else if returns::fall_back(tx, &current).await? {
         return Ok(());
+    } else {
+        close_on_word_of(tx, &mut current, &removal).await?;
+        tell_stranded(tx, &current, false, received).await?;
     }
-    close_on_word_of(tx, &mut current, &removal).await?;
-    tell_stranded(tx, &current, false, received).await?;
     let own = tx.owner.account.now();
     // The copy is received later, so a date in the future would outweigh an addition in between.
     if own.devices().len() > 1 && removal.time <= received {

@@ -10,12 +10,11 @@ use crate::model::room_summary::RoomState;
 use crate::rooms::client_tx::ClientTx;
 use crate::rooms::{closed, lineage, owners, room_events};
 use crate::vault::account::own_move;
-use crate::vault::people::requests;
 use crate::vault::rooms::room::RoomRow;
 use crate::vault::rooms::{members, memberships, room};
 
 /// The reason of a room that is closed here.
-const ENDED: &str = "your membership ended before this device could join";
+const ENDED: &str = "your membership ended before this device could join; if you were added again, a member has to come online";
 
 /// Sends a card for each former room in which a former member has a new device.
 pub(crate) async fn tell_new_devices(tx: &mut ClientTx<'_>, account: &AccountId) -> Result<(), ClientError> {
@@ -79,15 +78,8 @@ pub(super) async fn believes(
         && is_waiting(tx, room).await?)
 }
 
-/// Closes a group, unless the device has just been invited to a successor.
+/// Closes a group for which this device waits.
 pub(crate) async fn close(tx: &mut ClientTx<'_>, room: &mut RoomRow) -> Result<(), ClientError> {
-    if requests::to_successors(tx.vault.db()?)
-        .await?
-        .iter()
-        .any(|request| request.continues == Some(room.room))
-    {
-        return Ok(());
-    }
     // A later invitation to a successor continues this chat only if it comes from a known member.
     own_move::restore_rosters(tx.vault.db()?, Some(&room.room)).await?;
     closed::close(tx, room, RoomState::Removed, ENDED).await?;

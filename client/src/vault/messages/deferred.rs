@@ -23,18 +23,20 @@ pub(crate) struct QueueLoad {
     pub(crate) bytes: u64,
 }
 
-/// Adds an item to the queue.
+/// Adds an item to the queue. Returns its size in bytes.
 pub(crate) async fn push(
     db: &mut SqliteConnection,
     room: &RoomId,
     item: &Delivery,
-) -> Result<(), VaultError> {
+) -> Result<u64, VaultError> {
+    let item = item.to_cbor();
+    let bytes = item.len() as u64;
     sql::query("INSERT INTO held (room, item) VALUES (?, ?)")
         .bind(room.as_bytes().as_slice())
-        .bind(item.to_cbor())
+        .bind(item)
         .execute(db)
         .await?;
-    Ok(())
+    Ok(bytes)
 }
 
 /// Returns the number and size of the deferred items of a room.
