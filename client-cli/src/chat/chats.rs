@@ -23,7 +23,9 @@ pub(crate) fn trouble(chat: &Chat) -> Option<String> {
         RoomState::Left if chat.imported => "this chat was imported, and can only be read".to_owned(),
         RoomState::Left => "you have left this group".to_owned(),
         RoomState::Removed => "you were removed from this group".to_owned(),
-        RoomState::Waiting => "a member has to let this device in, which happens by itself".to_owned(),
+        RoomState::Waiting => {
+            clean(chat.reason.as_deref().unwrap_or("waiting for a member to let this device in"))
+        }
         RoomState::Broken => clean(chat.reason.as_deref().unwrap_or("this device cannot read the group now")),
     })
 }

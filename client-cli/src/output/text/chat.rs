@@ -47,6 +47,7 @@ fn remarks(chat: &Chat, style: Style) -> Vec<String> {
         (chat.archived, "archived"),
         (!chat.draft.is_empty(), "with a draft"),
         (!chat.may_write && is_in_use && chat.kind != RoomKind::Direct, "you only read"),
+        (chat.state == RoomState::Waiting, "this device is not in it yet"),
         (chat.state == RoomState::Left, if chat.imported { "imported" } else { "you left it" }),
         (chat.state == RoomState::Removed, "you were removed"),
     ];
