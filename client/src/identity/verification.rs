@@ -53,10 +53,18 @@ pub(crate) async fn ask_relay(context: &Context, domain: &Domain) -> Result<Veri
     let path = format!("/v1/relays/{domain}");
     let answer = context.relay.ask(&context.owner, &doing, Method::GET, &path, NOTHING).await;
     let answer: RelayResponse = explain_unknown_relay(context, domain, answer).await?;
-    let manifest = answer
+    let manifest: Signed<Manifest> = answer
         .manifest
         .read()
         .map_err(|fault| context.relay.wrong(&doing, &format!("the manifest of {domain}: {fault}")))?;
+    // After a restore, this account's relay has an outdated manifest until it reaches the other relay again.
+    let pinned = pinned_relay(context.vault.read().await?.db()?, domain).await?;
+    if *domain != context.owner.alias.domain
+        && let Some(pinned) = pinned
+        && manifest.peek().is_ok_and(|told| told.seq < pinned.seq)
+    {
+        return Ok(pinned);
+    }
     follow_relay(context, domain, &manifest).await
 }
 

@@ -55,6 +55,8 @@ pub(crate) struct Faults {
     pub(crate) no_log: bool,
     /// The relay returns the record of another account.
     pub(crate) false_records: bool,
+    /// The manifest that the relay returns for any domain, in place of its own.
+    pub(crate) manifest: Option<Base64>,
 }
 
 struct Known {
@@ -219,7 +221,10 @@ impl State {
                 clock::now().0
             )),
             ("POST", ["sessions"]) => Ok(r#"{"token":"t","expires":1}"#.to_owned()),
-            ("GET", ["relays", _]) => Ok(format!(r#"{{"manifest":{}}}"#, self.manifest())),
+            ("GET", ["relays", _]) => {
+                let manifest = self.faults.manifest.as_ref().map_or_else(|| self.manifest(), json);
+                Ok(format!(r#"{{"manifest":{manifest}}}"#))
+            }
             ("GET", ["relays", _, "manifests", seq]) => {
                 let link = &self.world.links[seq.parse::<usize>().expect("a position") - 1];
                 Ok(format!(r#"{{"manifest":{}}}"#, json(&Base64::of(link))))

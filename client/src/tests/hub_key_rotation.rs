@@ -3,11 +3,13 @@
 
 use std::task::Poll;
 
+use posthouse_spec::client::http::Base64;
 use posthouse_spec::{Epoch, Millis, RoomId};
 
 use super::hub::Hub;
 use super::world::{Person, World};
 use crate::identity::manifest_chain::{follow_for_record, follow_relay};
+use crate::identity::verification::ask_relay;
 use crate::model::event::Event;
 use crate::rooms::client_tx::ClientTx;
 use crate::rooms::decrypt;
@@ -161,4 +163,17 @@ async fn a_link_that_another_look_up_has_overtaken_is_no_rollback() {
     .await;
     assert_eq!(follow().await.expect("a valid chain").seq, newest.seq);
     assert_eq!(slow.await.expect("the same chain").seq, newest.seq);
+}
+
+#[tokio::test]
+async fn a_restored_relay_does_not_make_another_one_look_rolled_back() {
+    let hub = Hub::new(World::new()).await;
+    let alice = hub.person("alice", 0).await;
+    let mut other = World::at("other.localhost");
+    other.replace_ordering();
+    for told in [other.manifest.signed(), &other.links[0]] {
+        hub.fault(|faults| faults.manifest = Some(Base64::of(told)));
+        let found = ask_relay(alice.context(), &other.manifest.domain).await.expect("a manifest");
+        assert_eq!(found.seq, other.manifest.seq);
+    }
 }

@@ -105,10 +105,14 @@ pub(crate) struct Founded {
 
 impl World {
     pub(crate) fn new() -> Self {
+        Self::at("h.localhost")
+    }
+
+    pub(crate) fn at(domain: &str) -> Self {
         let rng = &mut rand::rng();
         let (root, next, ordering) =
             (SigningKey::generate(rng), SigningKey::generate(rng), SigningKey::generate(rng));
-        let domain: Domain = "h.localhost".parse().expect("a domain");
+        let domain: Domain = domain.parse().expect("a domain");
         let manifest = root.sign(&Manifest {
             domain: domain.clone(),
             seq: ManifestSeq(1),

@@ -125,8 +125,17 @@ impl Directory {
 
     /// Looks up the manifest of a domain, and pins it if it follows the pinned one.
     pub(crate) async fn discover(&self, domain: &Domain) -> Result<Verified<Manifest>, PeerError> {
+        let before = self.pinned(domain).await?.map(|pinned| pinned.seq);
         let found = self.discovery.find(domain).await.map_err(|fault| not_found(domain, &fault))?;
-        self.adopt(domain, &found.manifest).await.map_err(|not| not.into_error(domain))
+        match Box::pin(self.adopt(domain, &found.manifest)).await {
+            // Another task has pinned a newer manifest while this one was on its way.
+            Err(AdoptError::Fault(fault @ ManifestFault::RolledBack { found, .. }))
+                if before <= Some(found) =>
+            {
+                self.pinned(domain).await?.ok_or_else(|| unknown(domain, &fault))
+            }
+            adopted => adopted.map_err(|not| not.into_error(domain)),
+        }
     }
 
     /// Does the same before a dial.

@@ -3,6 +3,7 @@
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
+use std::task::Poll;
 
 use posthouse_crypto::{SigningKey, lineage};
 use posthouse_federation::{Clock, PeerError, Pins as _};
@@ -305,4 +306,32 @@ async fn a_node_that_its_relay_has_replaced_loses_its_session() {
     assert_eq!(call(&b, &a).await.expect("refused").0, PeerRule::ManifestChain);
     a.stop().await;
     b.stop().await;
+}
+
+#[tokio::test]
+async fn a_manifest_that_another_look_up_has_overtaken_is_no_rollback() {
+    let network = TestNetwork::new().await;
+    let (mut own, mut other) =
+        (Relay::new(&network, "a.localhost", 1), Relay::new(&network, "b.localhost", 2));
+    own.gossip = false;
+    own.start(&network).await;
+    let (first, domain, federation) = (other.manifest(), other.domain.clone(), own.federation());
+    network.publish(&domain, first.clone());
+
+    let mut slow = Box::pin(federation.newest_manifest(&domain));
+    std::future::poll_fn(|task| {
+        if network.asked(domain.as_str()) > 0 {
+            return Poll::Ready(());
+        }
+        assert!(slow.as_mut().poll(task).is_pending(), "it needs the answer");
+        Poll::Pending
+    })
+    .await;
+    other.last = Some(first.clone());
+    network.publish(&domain, other.manifest());
+    assert_eq!(federation.newest_manifest(&domain).await.expect("pinned").seq, ManifestSeq(2));
+    assert_eq!(slow.await.expect("overtaken").seq, ManifestSeq(2));
+
+    network.publish(&domain, first);
+    assert!(matches!(federation.newest_manifest(&domain).await, Err(PeerError::Unknown { .. })));
 }
