@@ -129,6 +129,7 @@ async fn store_or_postpone(
     if room.is_group()
         && let Some(content) = content
         && (postponed::is_deletion(&content)
+            || postponed::is_setting(&content)
             || room.is_current() && postponed::is_removal_of(&content, &tx.owner.account.id()))
         && room::by_id(tx.vault.db()?, &room.current).await?.is_some_and(|current| !current.is_over())
         && postponed::is_judging(tx.vault.db()?, &room.room).await?

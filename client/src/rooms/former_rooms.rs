@@ -8,7 +8,7 @@ use posthouse_spec::room::{Role, RoomContext};
 
 use super::client_tx::ClientTx;
 use super::membership::left_behind;
-use super::{owners, readmission};
+use super::{owners, postponed, readmission};
 use crate::error::ClientError;
 use crate::model::right::Right;
 use crate::vault::messages::unattributed::Unattributed;
@@ -35,7 +35,8 @@ pub(super) async fn admit(
     let db = tx.vault.db()?;
     let is_by_member = memberships::belongs(db, room, sender).await?
         || memberships::of(db, &room.chat, sender).await?.has_ended_after(message.received)
-            && has_count(message);
+            && (has_count(message)
+                || MimiContent::from_cbor(&message.content).is_ok_and(|it| postponed::is_setting(&it)));
     let counts = is_by_member
         && (was_postponed || room::by_id(db, &room.current).await?.is_some_and(|current| !current.is_over()));
     if !counts && has_count(message) {

@@ -1,5 +1,6 @@
 //! Decides which messages wait until this device has judged the invitations to a group's successors. A device that was offline reads
-//! the former room first, although the successor may have earlier decisions. Only what cannot be taken back waits.
+//! the former room first, although the successor may have earlier decisions. Deletions, settings and the own removal wait. Texts do
+//! not, because answers, read marks and leaves would overtake them.
 
 use posthouse_spec::content::{MessageAction, MimiContent};
 use posthouse_spec::{AccountId, RoomId};
@@ -13,6 +14,10 @@ use crate::vault::rooms::{memberships, room};
 
 pub(super) fn is_deletion(content: &MimiContent) -> bool {
     matches!(content.mark(), Some(MessageAction::Deletion { .. }))
+}
+
+pub(super) fn is_setting(content: &MimiContent) -> bool {
+    content.as_fact().is_some() || content.as_room_info().is_some()
 }
 
 pub(super) fn is_removal_of(content: &MimiContent, account: &AccountId) -> bool {

@@ -333,3 +333,28 @@ fn a_device_that_was_offline_learns_of_a_demotion_before_it_deletes() {
         assert!(world["bob"].has_anywhere("the minutes").await);
     });
 }
+
+#[test]
+fn a_device_that_was_offline_learns_of_a_removal_before_it_applies_settings() {
+    story(async |world| {
+        let group = group_with_admin(world).await;
+        let chat = Conversation::Room(group);
+        world.say("mal", &chat, "hello").await;
+        world.gets("bob", &chat, "hello").await;
+        world.offline("bob").await;
+        world.cut("a", "b");
+        world.move_group("olga", &group).await;
+        world.wait(60).await;
+        world.say("mal", &chat, "as a member").await;
+        world.rename("mal", &group, "Harvest").await.expect("he is an admin");
+        world.wait(60).await;
+        world.change("olga", &group, "remove", "mal").await;
+        world.wait(60).await;
+        world.rename("mal", &group, "Weeds").await.expect("he takes himself for an admin");
+        world.wait(60).await;
+        world.online("bob").await;
+        world.gets("bob", &chat, "as a member").await;
+        world.wait(60).await;
+        assert_eq!(world["bob"].client.room_profile(&group).await.expect("his group").name, "Harvest");
+    });
+}
