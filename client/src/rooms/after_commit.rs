@@ -205,6 +205,7 @@ async fn follow_members(
     let awaited = awaited_members::all(tx.vault.db()?, &room.chat).await?;
     let is_back = |added: &Member| {
         audience.contains(&added.device)
+            || room.peer == Some(added.account) && !before.accounts.contains(&added.account)
             || awaited.contains(&added.account)
             || change.removes.iter().any(|gone| gone.account == added.account && gone.home != added.home)
     };

@@ -38,7 +38,7 @@ use crate::vault::rooms::room::RoomRow;
 use crate::vault::rooms::roster_checks;
 use crate::vault::rooms::successors;
 use crate::vault::rooms::{
-    admissions, claimed_ancestors, direct_rooms, foreign_devices, joins, members, own_commits, room,
+    admissions, claimed_ancestors, direct_rooms, foreign_devices, joins, members, own_commits, rejoins, room,
 };
 
 /// Age up to which an invitation is taken to be followed by all later commits, milliseconds.
@@ -79,6 +79,7 @@ pub(crate) async fn join(
     let (own, device) = (account.id(), tx.owner.device.device_id());
     let members: Vec<Member> = state.members().into_iter().map(|leaf| leaf.member).collect();
     let further = members.iter().any(|member| member.account == own && member.device != device);
+    let replaces_device = replaces_device(tx, request, welcome, chat_before.as_ref(), &members).await?;
     let other = members.iter().map(|member| member.account).find(|member| *member != own);
     let peer = (state.context().kind == RoomKind::Direct).then(|| other.unwrap_or(request.account));
     if before.as_ref().is_some_and(|before| before.peer != peer) {
@@ -128,14 +129,11 @@ pub(crate) async fn join(
     let is_only_device = members
         .iter()
         .all(|member| member.account != own || member.device == device || !account.is_active(&member.device));
-    if has_asked || is_only_device && was_member {
+    if has_asked || replaces_device || is_only_device && was_member {
         members::backdate_stay(tx.vault.db()?, &room.room, &device).await?;
     }
-    let was_declined = records::find(tx.vault.db()?, &format!("refused/{}", room.room)).await?.is_some();
-    if chat_before.is_some() && (!was_member || lacks_settings) || was_declined && room.is_group() {
-        // The others cannot know that this device has outdated settings, or has dropped them with a declined invitation.
-        sent_counts::want_marker(tx.vault.db()?, &room.room, Marker::Asking).await?;
-    }
+    let has_old_settings = chat_before.is_some() && (!was_member || lacks_settings);
+    ask_for_missed(tx, &room, replaces_device || has_old_settings).await?;
     for member in members.iter().filter(|member| member.account != request.account) {
         device_checks::refresh_newcomer(tx, member).await?;
     }
@@ -175,6 +173,45 @@ pub(crate) async fn join(
         report_dropped(tx, &room, request).await?;
     }
     emit_room_changed(tx, &room).await
+}
+
+/// Checks whether a recovered device, or the account's only one, enters a chat of the account for the first time, by the invitation of
+/// another account. The earlier devices may be lost even if they are not revoked, and this device's receipts would cover what waits for them.
+async fn replaces_device(
+    tx: &mut ClientTx<'_>,
+    request: &RequestRow,
+    welcome: &WelcomeDelivery,
+    chat: Option<&RoomRow>,
+    leaves: &[Member],
+) -> Result<bool, ClientError> {
+    let (own, device) = (tx.owner.account.now(), tx.owner.device.device_id());
+    if request.account == own.id() || !own.was_recovered(&device) && own.devices().len() > 1 {
+        return Ok(false);
+    }
+    let is_earlier = |leaf: &Member| {
+        leaf.account == own.id()
+            && leaf.device != device
+            && welcome.invited.iter().all(|invited| invited.device != leaf.device)
+    };
+    match chat {
+        Some(chat) => lineage::is_new_device(tx, chat).await,
+        None => Ok(leaves.iter().any(is_earlier)),
+    }
+}
+
+/// Asks the others for their markers and settings if this device is behind, or has dropped items with a declined invitation. They cannot
+/// know either.
+async fn ask_for_missed(tx: &mut ClientTx<'_>, room: &RoomRow, is_behind: bool) -> Result<(), ClientError> {
+    let db = tx.vault.db()?;
+    let was_declined =
+        room.is_group() && records::find(db, &format!("refused/{}", room.room)).await?.is_some();
+    if is_behind || was_declined {
+        sent_counts::want_marker(db, &room.room, Marker::Asking).await?;
+    }
+    if was_declined {
+        rejoins::begin(db, &room.room, false, tx.now).await?;
+    }
+    Ok(())
 }
 
 /// Stores when this device has entered a room of a group, and which ancestors the invitation names.

@@ -5,9 +5,10 @@
 use std::collections::BTreeMap;
 
 use posthouse_spec::Millis;
+use posthouse_spec::account::EventBody;
 use posthouse_spec::cbor::{Cbor as _, List, Octets};
 use posthouse_spec::client::delivery::{Failure, NoticeDelivery};
-use posthouse_spec::content::{Again, Gap, MimiContent, Resent, Unread};
+use posthouse_spec::content::{Again, Extras, Gap, MimiContent, Resent, Unread};
 use posthouse_spec::limits::MAX_UNREAD;
 use posthouse_spec::room::RoomKind;
 use posthouse_spec::slot::SlotKind;
@@ -16,17 +17,17 @@ use posthouse_spec::{AccountId, BodyHash, Domain, RoomId};
 use super::client_tx::ClientTx;
 use super::devices::Urgency;
 use super::undelivered;
-use super::{closed, counts, devices, lost_hub, membership, room_events, team_rule, undecrypted};
+use super::{closed, counts, devices, lost_hub, membership, postponed, room_events, team_rule, undecrypted};
 use crate::error::{ClientError, VaultError};
 use crate::model::moving::ChatNotice;
 use crate::model::room_summary::{RoomState, RoomSummary};
 use crate::vault::account::records;
-use crate::vault::delivery::sent_counts::Marker;
+use crate::vault::delivery::sent_counts::{Marker, MeantFor};
 use crate::vault::delivery::{missing, sent_ciphertexts, sent_counts, slot_state};
-use crate::vault::messages::deferred;
 use crate::vault::messages::unattributed::Unattributed;
+use crate::vault::messages::{deferred, order};
 use crate::vault::people::contacts::Relationship;
-use crate::vault::people::{contacts, requests};
+use crate::vault::people::{contacts, requests, wanted_chains};
 use crate::vault::rooms::movers::Mover;
 use crate::vault::rooms::reentries::Reentry;
 use crate::vault::rooms::room::RoomRow;
@@ -83,6 +84,7 @@ pub(crate) async fn after_restore(tx: &mut ClientTx<'_>, relay: &Domain) -> Resu
     if *relay == tx.owner.alias.domain {
         let now = tx.now;
         roster_checks::suspect(tx.vault.db()?, None, now).await?;
+        wanted_chains::want_members(tx.vault.db()?, &tx.owner.account.id()).await?;
         requests::set_restored(tx.vault.db()?).await?;
         tx.compare_rooms_soon().await?;
         invite_links::list_again(tx.vault.db()?, None).await?;
@@ -261,7 +263,8 @@ pub(super) async fn answer(
                 first_answer(&rest, sent_counts::contents(tx.vault.db()?, &rest, standing, tx.now).await?);
             let omitted = sent_counts::omitted(tx.vault.db()?, &gap, standing, tx.now).await?;
             undelivered::after_answer(tx, room, request, standing, &omitted).await?;
-            let lost = Some(omitted.iter().filter(|message| message.is_lost).count() as u64);
+            let lost =
+                Some(omitted.iter().filter(|it| it.meant_for == MeantFor::AskingDevice).count() as u64);
             (rest.first, left) = (gap.last + 1, left - 1);
             let body = BodyHash::new(rand::random());
             let sealed =
@@ -291,6 +294,15 @@ fn first_answer(gap: &Gap, found: Vec<(u64, Vec<u8>)>) -> (Gap, Option<Resent>) 
     (Gap { last, ..gap.clone() }, contents.map(|contents| Resent { contents }))
 }
 
+/// Returns when this device was added to the account, unless it is the first one.
+fn time_of_enrolment(tx: &ClientTx<'_>) -> Option<Millis> {
+    let own = tx.owner.device.device_id();
+    tx.owner.account.now().chain().iter().filter_map(|event| event.peek().ok()).find_map(|event| {
+        matches!(event.body, EventBody::AddDevice(added) if added.device.device == own)
+            .then_some(event.created)
+    })
+}
+
 /// Closes the gap that an answer covers. Returns the messages in it that were missing.
 pub(super) async fn take_answer(
     tx: &mut ClientTx<'_>,
@@ -304,15 +316,19 @@ pub(super) async fn take_answer(
     let opened =
         again.sealed.as_ref().and_then(|sealed| posthouse_crypto::open(&tx.owner.seal, &bound, sealed).ok());
     let resent = opened.and_then(|opened| Resent::from_cbor(&opened).ok());
-    let mut late = Vec::new();
+    let (mut late, added) = (Vec::new(), time_of_enrolment(tx));
     for content in resent.map_or_else(Vec::new, |resent| resent.contents.into_vec()) {
         let decoded = MimiContent::from_cbor(&content).ok();
         let decoded = decoded.filter(|decoded| decoded.as_again().is_none() && decoded.as_unread().is_none());
-        if let Some(count) = decoded.and_then(|decoded| decoded.extras().ok()?.count)
+        if let Some(decoded) = decoded
+            && let Ok(Extras { count: Some(count), written, .. }) = decoded.extras()
             && missing::has(tx.vault.db()?, &gap.room, &gap.device, count.number).await?
         {
+            // A text for an earlier device keeps its time, so that read marks and clearings of that device apply to it.
+            let is_history = decoded.mark().is_none() && !postponed::is_setting(&decoded) && written < added;
+            let received = order::believed(written.filter(|_| is_history), answer.received);
             // It has the epoch of the answer, so that nobody uses a right that they have lost.
-            late.push(Unattributed { room: gap.room, content: content.to_vec(), ..answer.clone() });
+            late.push(Unattributed { room: gap.room, content: content.to_vec(), received, ..answer.clone() });
         }
     }
     // An author of version 0.3.0 does not say what was meant for this device.

@@ -12,7 +12,7 @@ use posthouse_spec::{AccountId, DeviceId};
 use super::client_tx::ClientTx;
 use crate::error::ClientError;
 use crate::model::event::Event;
-use crate::vault::delivery::sent_counts::{Omitted, Standing};
+use crate::vault::delivery::sent_counts::{MeantFor, Omitted, Standing};
 use crate::vault::delivery::{outbox, receipts, undelivered};
 use crate::vault::messages::message;
 use crate::vault::messages::unattributed::Unattributed;
@@ -66,9 +66,10 @@ pub(super) async fn after_answer(
     omitted: &[Omitted],
 ) -> Result<(), ClientError> {
     let (own, asker) = (tx.owner.account.id(), &request.account);
-    for &Omitted { local, is_lost } in omitted {
-        let db = tx.vault.db()?;
-        if !outbox::is_shown(db, local).await? {
+    let has_receipts = receipts::are_exchanged(tx.vault.db()?, room).await?;
+    for &Omitted { local, meant_for } in omitted {
+        let (db, is_lost) = (tx.vault.db()?, meant_for == MeantFor::AskingDevice);
+        if meant_for == MeantFor::EarlierDevice && !has_receipts || !outbox::is_shown(db, local).await? {
             continue;
         }
         let Some(chat) = message::by_local(db, local).await?.and_then(|message| message.room) else {
@@ -82,7 +83,14 @@ pub(super) async fn after_answer(
         if recipients.iter().any(is_lacking) {
             let is_news = !undelivered::accounts(db, local).await?.contains(asker);
             undelivered::put(db, local, asker, Some(&request.device)).await?;
-            if is_news {
+            if is_news && meant_for == MeantFor::EarlierDevice {
+                // That device may have read it without a receipt, so it has not failed. Some people never send receipts.
+                if receipts::delivered(db, &chat, asker).await? == 0 {
+                    continue;
+                }
+                let reason = describe(tx, local).await?;
+                undelivered::set_delivered(tx.vault.db()?, local, reason.as_deref()).await?;
+            } else if is_news {
                 let why = "not delivered, and it cannot be sent again".to_owned();
                 report(tx, &RoomRow { chat, ..room.clone() }, local, Failure::Expired, why).await?;
             }

@@ -1,7 +1,8 @@
 //! Fetching the account chains of room members, from the relays that their devices name.
 
-use super::emitter::Emitter;
+use posthouse_spec::client::Refusal;
 
+use super::emitter::Emitter;
 use crate::context::Context;
 use crate::error::ClientError;
 use crate::identity::verification;
@@ -62,6 +63,9 @@ pub(super) async fn fetch(
     let retry = match met {
         Err(error @ ClientError::Vault(_)) => return Err(error),
         Err(error) if error.is_temporary() => {
+            if !matches!(error, ClientError::Refused { reason: Refusal::RateLimited, .. }) {
+                wanted_chains::pause_precautions(tx.vault.db()?, &wanted.home).await?;
+            }
             let why = format!("waiting for {}", wanted.home);
             wanted_chains::set_reason(tx.vault.db()?, &wanted, &why).await?;
             true

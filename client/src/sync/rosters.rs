@@ -32,7 +32,7 @@ use crate::vault::db::sql::SqliteConnection;
 use crate::vault::delivery::missing;
 use crate::vault::delivery::sent_counts::{self, Marker};
 use crate::vault::messages::deferred;
-use crate::vault::people::requests;
+use crate::vault::people::{requests, wanted_chains};
 use crate::vault::rooms::reentries::Reentry;
 use crate::vault::rooms::room::RoomRow;
 use crate::vault::rooms::roster_checks::SuspectRoom;
@@ -105,11 +105,16 @@ pub(super) async fn compare_all(context: &Context, emitter: &Emitter) -> Result<
     }
     missing::ask_all_again(db, now).await?;
     let has_been_away = roster_checks::has_been_away(db, now).await?;
+    let has_resumed = wanted_chains::resume(db).await?;
+    if wanted_chains::want_silent(db, &context.owner.account.id()).await? || has_resumed {
+        context.signals.want_work();
+    }
     roster_checks::set_done(db, now).await?;
     if has_been_away {
         invite_links::set_doubted(db, None, context.owner.account.now().devices().len() > 1).await?;
         teams::forget_choices(db).await?;
         // Mail may have expired, in any chat.
+        wanted_chains::want_members(db, &context.owner.account.id()).await?;
         let chats = room::open_chats(db).await?.into_iter().map(|room| room.room);
         for room in chats.chain(room::device_room(db).await?) {
             sent_counts::want_marker(db, &room, Marker::Asking).await?;

@@ -13,6 +13,7 @@ mod lapsed_decisions;
 mod late_additions;
 mod leavers;
 mod lives;
+mod lost_devices;
 mod lost_removals;
 mod memberships;
 mod missed_changes;

@@ -63,6 +63,7 @@ const MIGRATIONS: &[(i64, &str, &str)] = &[
     (46, "removal times", include_str!("../../../migrations/0046_removal_times.sql")),
     (47, "right times", include_str!("../../../migrations/0047_right_times.sql")),
     (48, "postponed", include_str!("../../../migrations/0048_postponed.sql")),
+    (49, "precautions", include_str!("../../../migrations/0049_precautions.sql")),
 ];
 
 /// The table of applied migrations, in the format of sqlx, by which earlier versions recognise a newer vault.

@@ -47,7 +47,7 @@ pub(crate) const BACKUP_TABLES: &[Table] = &[
     Table { name: "profiles", except: &[] },
     Table { name: "room_infos", except: &[] },
     Table { name: "large_pictures", except: &[] },
-    Table { name: "wanted_chains", except: &[] },
+    Table { name: "wanted_chains", except: &["is_precaution", "is_paused"] },
     Table { name: "unattributed", except: &["postponed"] },
     Table { name: "retention", except: &[] },
     Table { name: "device_names", except: &[] },

@@ -165,6 +165,13 @@ pub(crate) async fn standing(
     Ok(standing)
 }
 
+/// The condition that the message `m` has a file to be seen once, which an earlier device than `?7` may have shown.
+macro_rules! may_be_opened {
+    () => {
+        "(s.seq <= ?7 AND EXISTS (SELECT 1 FROM json_each(m.details, '$.files') WHERE value ->> 'once'))"
+    };
+}
+
 /// Returns the first counts and contents in a gap that an account may have: those since its first device came into
 /// the conversation. Messages that the own relay refused stay unsent.
 pub(crate) async fn contents(
@@ -173,25 +180,35 @@ pub(crate) async fn contents(
     asker: Standing,
     now: Millis,
 ) -> Result<Vec<(u64, Vec<u8>)>, VaultError> {
-    let rows = sql::query(
+    let rows = sql::query(concat!(
         "SELECT s.count, m.content FROM sent_counts s CROSS JOIN messages m ON m.local = s.local AND m.id = s.id
          WHERE s.room = ?1 AND s.count BETWEEN ?2 AND ?3 AND s.seq > ?4 AND s.sealed >= ?5 AND m.content IS NOT NULL
-             AND (m.state <> 'failed' OR m.number IS NOT NULL)
-         ORDER BY s.count LIMIT +?6",
-    );
+             AND (m.state <> 'failed' OR m.number IS NOT NULL) AND NOT ",
+        may_be_opened!(),
+        " ORDER BY s.count LIMIT +?6",
+    ));
     let rows = rows.bind(gap.room.as_bytes().as_slice()).bind(int(gap.first)).bind(int(gap.last));
     let rows = rows
         .bind(int(asker.account))
         .bind(int(now.0.saturating_sub(RETENTION_MS)))
-        .bind(int(MAX_UNREAD as u64));
+        .bind(int(MAX_UNREAD as u64))
+        .bind(int(asker.device));
     rows.fetch_all(db).await?.iter().map(|row| Ok((number(row, "count")?, row.try_get("content")?))).collect()
 }
 
 /// A message in a gap that is not sent again.
 pub(crate) struct Omitted {
     pub(crate) local: u64,
-    /// Whether it was meant for the device that asks. Otherwise the account has no right to it.
-    pub(crate) is_lost: bool,
+    pub(crate) meant_for: MeantFor,
+}
+
+/// The device of an asking account for which a message was encrypted.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum MeantFor {
+    /// The account has no right to the message.
+    Nobody,
+    EarlierDevice,
+    AskingDevice,
 }
 
 /// Returns the messages in a gap that a device will never get. Those that were deleted for everybody, were never sent, or have a
@@ -202,21 +219,28 @@ pub(crate) async fn omitted(
     asker: Standing,
     now: Millis,
 ) -> Result<Vec<Omitted>, VaultError> {
-    let rows = sql::query(
-        "SELECT s.local, s.seq > ?4 AS is_lost FROM sent_counts s LEFT JOIN messages m ON m.local = s.local
+    let rows = sql::query(concat!(
+        "SELECT s.local, s.seq FROM sent_counts s LEFT JOIN messages m ON m.local = s.local
          WHERE s.room = ?1 AND s.count BETWEEN ?2 AND ?3
-             AND (s.seq <= ?4 AND s.local > ?7 OR s.seq > ?5 AND (s.sealed < ?6 OR m.content IS NULL))
-             AND (m.local IS NULL OR (m.content IS NOT NULL OR m.deleted = 0) AND (m.state <> 'failed' OR m.number IS NOT NULL))
+             AND (s.seq <= ?4 AND s.local > ?6 OR s.seq > ?4 AND (s.sealed < ?5 OR m.content IS NULL OR ",
+        may_be_opened!(),
+        ")) AND (m.local IS NULL OR (m.content IS NOT NULL OR m.deleted = 0) AND (m.state <> 'failed' OR m.number IS NOT NULL))
              AND NOT EXISTS (SELECT 1 FROM sent_counts later WHERE later.local = s.local AND later.seq > s.seq)",
-    );
+    ));
     let rows = rows.bind(gap.room.as_bytes().as_slice()).bind(int(gap.first)).bind(int(gap.last));
     let rows = rows
         .bind(int(asker.account))
-        .bind(int(asker.device))
         .bind(int(now.0.saturating_sub(RETENTION_MS)))
-        .bind(int(asker.arrival));
-    let read =
-        |row: &SqliteRow| Ok(Omitted { local: number(row, "local")?, is_lost: number(row, "is_lost")? == 1 });
+        .bind(int(asker.arrival))
+        .bind(int(asker.device));
+    let read = |row: &SqliteRow| {
+        let meant_for = match number(row, "seq")? {
+            seq if seq <= asker.account => MeantFor::Nobody,
+            seq if seq <= asker.device => MeantFor::EarlierDevice,
+            _ => MeantFor::AskingDevice,
+        };
+        Ok(Omitted { local: number(row, "local")?, meant_for })
+    };
     rows.fetch_all(db).await?.iter().map(read).collect()
 }
 

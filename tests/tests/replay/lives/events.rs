@@ -360,9 +360,11 @@ impl Life {
         let is_idle = self.is_idle(world, who).await;
         let has_backup = WITH_BACKUP.contains(&who);
         let moved = if has_backup && is_idle && self.rng.random() {
-            self.record.written.iter_mut().for_each(|written| {
-                written.exempt.insert(who);
-            });
+            for written in &mut self.record.written {
+                if written.author == who || world[who].has_anywhere(&written.text).await {
+                    written.exempt.insert(who);
+                }
+            }
             world.move_from_backup(who, to).await
         } else {
             world.move_account(who, to).await

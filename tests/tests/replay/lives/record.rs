@@ -23,7 +23,7 @@ pub(super) struct Written {
     /// Whether the author has seen a receipt for it.
     pub(super) has_receipt: bool,
 
-    /// The people for whom nothing is promised, such as those who have lost their device since.
+    /// The people for whom nothing is promised, because they have lost the device that had the text.
     pub(super) exempt: BTreeSet<&'static str>,
 }
 
