@@ -1285,9 +1285,12 @@ export interface Methods {
       room: string;
       /** Only agrees that removed people are back, and never accepts an offer. */
       agree?: boolean | null;
-      /** Whose offer, if there are several: an alias, or the first 16 digits of an account id or more. */
+      /**
+       * Whose offer, if there are several or you have declined it: an alias, or the first 16 digits of an account
+       * id or more.
+       */
       by?: string | null;
-      /** Declines all offers for good. If the others follow, you no longer see their messages. */
+      /** Declines all offers. If the others follow, you no longer see their messages. */
       decline?: boolean | null;
       /** How long to try to reach the relay, milliseconds. */
       timeout_ms?: number | null;
@@ -1696,7 +1699,10 @@ export interface Methods {
    */
   account_delete: {
     params: {
-      /** Ends the groups of which you are the last owner: all members are removed from them. */
+      /**
+       * Ends the groups of which you are the last owner: all members are removed from them. Does not wait for
+       * groups that have not let this device in.
+       */
       end_groups?: boolean | null;
       /** The 24 words of the recovery code, unless the account is deleted already. */
       words?: string | null;
@@ -4849,6 +4855,8 @@ export interface RoomMember {
 export interface RoomMoves {
   /** Offers to continue the group elsewhere. */
   offers: SuccessorOffer[];
+  /** Offers that the user has declined, and can still follow. */
+  declined?: SuccessorOffer[];
   /**
    * People who were removed, and whom a move of the group has brought back. Nothing is sent until an admin removes
    * them, or the user agrees.

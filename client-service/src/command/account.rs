@@ -99,7 +99,8 @@ If the command is interrupted, run it again. Your history on this machine stays 
         #[arg(long)]
         #[serde(skip)]
         yes: bool,
-        /// Ends the groups of which you are the last owner: all members are removed from them.
+        /// Ends the groups of which you are the last owner: all members are removed from them. Does not wait for groups that have not
+        /// let this device in.
         #[arg(long)]
         #[serde(default)]
         end_groups: bool,

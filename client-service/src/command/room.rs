@@ -308,10 +308,10 @@ become the owner.")]
     Follow {
         /// The room: its name, its id, or the first 8 digits of that or more.
         room: String,
-        /// Whose offer, if there are several: an alias, or the first 16 digits of an account id or more.
+        /// Whose offer, if there are several or you have declined it: an alias, or the first 16 digits of an account id or more.
         #[arg(long, value_name = "PERSON")]
         by: Option<String>,
-        /// Declines all offers for good. If the others follow, you no longer see their messages.
+        /// Declines all offers. If the others follow, you no longer see their messages.
         #[arg(long, conflicts_with = "by")]
         #[serde(default)]
         decline: bool,
@@ -569,9 +569,15 @@ async fn decide_move(
     session.refresh(options, output).await?;
     let found = resolve::room(session, room, options.offline(true), output).await?;
     let (client, room) = (session.client(), found.room);
-    let RoomMoves { offers, takes_over, .. } = client.room_moves(&room).await?;
+    let RoomMoves { offers, declined, returned, takes_over, .. } = client.room_moves(&room).await?;
     let followed = match &decision {
-        Decision::Follow(Some(by)) => Some(offer_of(&offers, by)?),
+        Decision::Follow(Some(by)) => Some(offer_of(&offers, by).or_else(|_| offer_of(&declined, by))?),
+        Decision::Follow(None) if offers.is_empty() && returned.is_empty() && !declined.is_empty() => {
+            return Err(Failure::usage(
+                "usage",
+                "you have declined this move: to follow it, add --by as `room show` says",
+            ));
+        }
         Decision::Follow(None) => offers.first(),
         _ => None,
     };

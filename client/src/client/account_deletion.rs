@@ -79,19 +79,20 @@ impl Client {
     /// Leaves every group and announcement room. If a room would have no owner, `end` decides: if
     /// it is set, the other members are removed first, and this account stays until they are gone.
     /// Otherwise the call fails. Returns these requested changes. Call it again after they are
-    /// decided, until it returns none.
+    /// decided, until it returns none. With `end`, a room that has not added this device yet is skipped,
+    /// because its members may never come online. They learn of the deletion from the relay.
     ///
     /// # Errors
     /// This account is the last owner of a room, a room has not added this device yet, or the vault
     /// cannot be written.
     pub async fn leave_all(&self, end: bool) -> Result<Vec<ChangeStatus>, ClientError> {
         let mut rooms: Vec<(RoomSummary, Vec<RoomMember>)> = Vec::new();
+        let mut waiting = None;
         for room in self.rooms().await? {
             let is_of_many = matches!(room.kind, RoomKind::Group | RoomKind::Announcement);
             if is_of_many && room.state == RoomState::Waiting {
-                // The members are unknown, and with them whether another owner exists.
-                let state = "not open to this device yet";
-                return Err(RoomFault::Over { state, reason: room.reason.unwrap_or_default() }.into());
+                waiting = Some(room);
+                continue;
             }
             if is_of_many && matches!(room.state, RoomState::Founding | RoomState::Active) {
                 let members = self.members(&room.room).await?;
@@ -105,6 +106,15 @@ impl Client {
             .collect();
         if !end && !owned.is_empty() {
             return Err(RoomFault::LastOwnerOf(owned.join(", ")).into());
+        }
+        // Its members are unknown, and with them whether another owner exists. This advice comes last, when the option ends no other group.
+        if let Some(room) = waiting.filter(|_| !end) {
+            let reason = format!(
+                "{}: {}; --end-groups deletes the account without waiting",
+                room.name.unwrap_or_else(|| room.room.to_string()),
+                room.reason.unwrap_or_default()
+            );
+            return Err(RoomFault::Over { state: "not open to this device yet", reason }.into());
         }
         let mut wishes = Vec::new();
         for (room, members) in rooms {

@@ -60,6 +60,7 @@ use crate::model::message::{Message, Unread};
 use crate::model::person::{PeerRef, Whoami};
 use crate::model::room_summary::{RoomState, RoomSummary};
 use crate::profile::{Profile, Unlock};
+use crate::rooms::membership::recovered::waiting_reason;
 use crate::rooms::slots::rounded;
 use crate::vault::Vault;
 use crate::vault::account::owner::Owner;
@@ -67,7 +68,6 @@ use crate::vault::account::{enrolments, owner, records};
 use crate::vault::db::sql::SqliteConnection;
 use crate::vault::delivery::{receipts, slot_state};
 use crate::vault::messages::{expiry, message};
-use crate::vault::people::requests;
 use crate::vault::rooms::room;
 use crate::vault::rooms::room::ListedRoom;
 use crate::{clock, sync, vault};
@@ -499,8 +499,8 @@ async fn summary(
 ) -> Result<RoomSummary, ClientError> {
     let mut row = listed.row;
     let is_awaited = listed.awaited && row.state == RoomState::Broken;
-    if is_awaited && let Some((offer, hub)) = requests::offers(db, &row.room).await?.first() {
-        row.reason = Some(format!("{} invites you to continue this group at {hub}", offer.alias));
+    if is_awaited && row.is_group() {
+        row.reason = Some(waiting_reason(db, &row.room).await?);
     }
     Ok(RoomSummary {
         room: row.room,

@@ -23,6 +23,7 @@ use crate::rooms::successor::Purpose;
 use crate::rooms::{offers, owners, switch};
 use crate::rooms::{readmission, successor};
 use crate::vault::db::sql::SqliteConnection;
+use crate::vault::people::requests::Answer;
 use crate::vault::people::suspensions;
 use crate::vault::people::{contacts, requests};
 use crate::vault::rooms::facts::Subject;
@@ -105,8 +106,8 @@ impl Client {
         Ok(())
     }
 
-    /// Accepts an offer to continue a group elsewhere; `by` chooses among those of several people. If there is none, agrees that removed people
-    /// are back.
+    /// Accepts an offer to continue a group elsewhere; `by` chooses among those of several people, and is required for an offer
+    /// that the user has declined. If there is no offer, agrees that removed people are back.
     ///
     /// # Errors
     /// There is no such group, nothing to decide or more than one offer, or the vault cannot be written.
@@ -116,14 +117,27 @@ impl Client {
         let row = group(tx.vault.db()?, room).await?;
         let mut offers = requests::offers(tx.vault.db()?, &row.room).await?;
         offers.retain(|(request, _)| by.is_none_or(|by| *by == request.account));
+        if offers.is_empty() {
+            offers = requests::declined_offers(tx.vault.db()?, &row.room).await?;
+            offers.retain(|(request, _)| by == Some(&request.account));
+            for (request, _) in &offers {
+                offers::reopen(&mut tx, request).await?;
+            }
+        }
         if offers.windows(2).any(|pair| pair[0].0.account != pair[1].0.account) {
             return Err(failed(doing, &"several people have offered to move it: choose one"));
         }
         for (request, _) in &offers {
-            let (Verdict::Ask(succession, _) | Verdict::Follow(succession)) =
-                offers::judge(&mut tx, request, &BTreeSet::new()).await?
-            else {
-                return Err(failed(doing, &"the offer is from somebody who is no longer a member"));
+            let succession = match offers::judge(&mut tx, request, &BTreeSet::new()).await? {
+                Verdict::Ask(succession, _) | Verdict::Follow(succession) => succession,
+                Verdict::Later => return Err(failed(doing, &"this device is still catching up: try again")),
+                // The commits by which the members have entered were dropped, so a member has to invite this device again.
+                Verdict::Outsiders(_) if request.answer == Answer::Blocked => {
+                    requests::remove(tx.vault.db()?, &request.room).await?;
+                    tx.compare_rooms_soon().await?;
+                    continue;
+                }
+                _ => return Err(failed(doing, &"the offer is from somebody who is no longer a member")),
             };
             offers::follow(&mut tx, request, &succession).await?;
             requests::set_consented(tx.vault.db()?, &request.room).await?;
@@ -158,7 +172,7 @@ impl Client {
         let offers = requests::offers(tx.vault.db()?, &row.room).await?;
         for (request, _) in &offers {
             offers::tell_unfollowed(&mut tx, &row, request.room).await?;
-            offers::refuse(&mut tx, &request.room).await?;
+            offers::decline(&mut tx, &request.room).await?;
         }
         if offers.is_empty() {
             let (taken, followed) = takeover(tx.vault.db()?, row.room)
@@ -193,6 +207,9 @@ impl Client {
             row.is_group() && !row.is_over() && takes_over(db, &row, &self.0.owner.account.id()).await?;
         for (request, hub) in requests::offers(db, &row.room).await? {
             moves.offers.push(SuccessorOffer { by: peer(db, request.account).await?, hub });
+        }
+        for (request, hub) in requests::declined_offers(db, &row.room).await? {
+            moves.declined.push(SuccessorOffer { by: peer(db, request.account).await?, hub });
         }
         for removal in memberships::violated(db, &row.chat, &row.room).await? {
             if removal.is_back {

@@ -286,7 +286,7 @@ pub(super) async fn usable_room(tx: &mut ClientTx<'_>, room: &RoomId) -> Result<
         RoomState::Founding | RoomState::Active => Ok(row),
         RoomState::Broken if rejoins::is_wanted(tx.vault.db()?, &row.room).await? => Ok(row),
         _ if room::is_awaited(tx.vault.db()?, room).await? => {
-            let reason = row.reason.unwrap_or_default();
+            let reason = membership::recovered::waiting_reason(tx.vault.db()?, room).await?;
             Err(RoomFault::Over { state: "not open to this device yet", reason }.into())
         }
         _ => Err(closed(row)),

@@ -19,6 +19,7 @@ use crate::model::message::SentToRoom;
 use crate::model::room::MessageKind;
 use crate::rooms::client_tx::ClientTx;
 use crate::rooms::introduction;
+use crate::rooms::membership::recovered::waiting_reason;
 use crate::rooms::slots::rounded;
 use crate::text::mention::mentioned;
 use crate::vault::account::records;
@@ -33,9 +34,6 @@ use crate::vault::people::contacts::Relationship;
 use crate::vault::people::{contacts, deleted_accounts};
 use crate::vault::rooms::facts::Subject;
 use crate::vault::rooms::{facts, members, room};
-
-/// Reason for the delay of a message to a room that has not added this device yet.
-const NOT_LET_IN: &str = "waiting for a member to let this device in";
 
 impl Client {
     /// Queues a text for a person. A sync sends it, and creates the direct room if there is none. A text for the
@@ -265,7 +263,8 @@ pub(super) async fn store_or_hold(
     if let To::Room(room) = to
         && room::is_awaited(tx.vault.db()?, room).await?
     {
-        message::set_state(tx.vault.db()?, local, MessageState::Queued, Some(NOT_LET_IN)).await?;
+        let reason = waiting_reason(tx.vault.db()?, room).await?;
+        message::set_state(tx.vault.db()?, local, MessageState::Queued, Some(&reason)).await?;
     }
     Ok(local)
 }

@@ -51,6 +51,9 @@ pub struct SuccessorOffer {
 pub struct RoomMoves {
     /// Offers to continue the group elsewhere.
     pub offers: Vec<SuccessorOffer>,
+    /// Offers that the user has declined, and can still follow.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub declined: Vec<SuccessorOffer>,
     /// People who were removed, and whom a move of the group has brought back. Nothing is sent until an admin removes them,
     /// or the user agrees.
     pub returned: Vec<PeerRef>,

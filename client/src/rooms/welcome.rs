@@ -142,7 +142,7 @@ pub(crate) async fn take(tx: &mut ClientTx<'_>, welcome: &WelcomeDelivery) -> Re
     Ok(())
 }
 
-/// Checks whether a new invitation takes the place of a stored one: that was invalid, or the relay may have lost the successor that
+/// Checks whether a new invitation takes the place of a stored one: that was invalid or a declined offer, or the relay may have lost the successor that
 /// it is for. Then the commits by which this device would follow never arrive.
 async fn is_replaced(
     db: &mut SqliteConnection,
@@ -151,11 +151,9 @@ async fn is_replaced(
 ) -> Result<bool, VaultError> {
     let is_blocked = stored.answer == Answer::Blocked;
     let Some(old) = requests::welcome(db, &stored.room).await? else { return Ok(is_blocked) };
-    if is_blocked || stored.continues.is_none() || !requests::is_from_before_restore(db, &stored.room).await?
-    {
-        return Ok(false);
-    }
-    Ok(is_later(new, &old))
+    Ok(stored.continues.is_some()
+        && (is_blocked || requests::is_from_before_restore(db, &stored.room).await?)
+        && is_later(new, &old))
 }
 
 /// Checks whether an invitation is to a later epoch at the same hub.

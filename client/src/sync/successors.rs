@@ -50,6 +50,14 @@ pub(super) async fn admit(
         tx = ClientTx::begin(context).await?;
         verdict = offers::judge(&mut tx, request, &absent).await?;
     }
+    // The user may have declined it meanwhile.
+    if requests::by_room(tx.vault.db()?, &request.room)
+        .await?
+        .is_some_and(|now| now.answer == Answer::Blocked)
+    {
+        tx.commit().await?;
+        return Ok(Admission::Wait(None));
+    }
     let asks_at = tx.local_time(request.received).after(STEP_DOWN_MS);
     let mut admission = Admission::Wait(None);
     match &verdict {

@@ -198,8 +198,14 @@ await play(async (cast) => {
     await review(bob.page, 'offer');
     await press(bob, 'Stay here');
     await review(bob.page, 'decline');
-    await press(bob, 'Cancel');
-    await press(bob, 'Follow');
+    await bob.page.getByRole('dialog').getByRole('button', {name: 'Stay here'}).click();
+    await bob.page.locator('.applicant-bar').waitFor({state: 'detached'});
+    await bob.openDetails();
+    const follow = bob.page.getByRole('button', {name: /^Follow .* to/});
+    await follow.scrollIntoViewIfNeeded();
+    await review(bob.page, 'declined');
+    await follow.click();
+    await bob.uncoverChat();
     await bob.sees('moved this group to');
   });
 

@@ -124,7 +124,8 @@ export default {
   'chat.typing.who': {one: '{name} schreibt…', other: '{n} Personen schreiben…'},
   'chat.unreachable': 'Sie können hier nicht schreiben: Sie haben diese Person blockiert, oder ihr Konto ist gelöscht.',
   'chat.unread': 'Neue Nachrichten',
-  'chat.waiting': 'Ein Mitglied muss dieses Gerät einlassen. Das geschieht meist von selbst.',
+  'chat.waiting':
+    'Dieses Gerät ist noch nicht im Chat. Es tritt bei, sobald ein Mitglied online ist oder Sie einem angebotenen Umzug folgen.',
   'chats': 'Chats',
   'chats.actions': 'Was mit diesem Chat geschehen soll',
   'chats.archived': {one: '1 archivierter Chat', other: '{n} archivierte Chats'},
@@ -434,9 +435,10 @@ export default {
   'hub.agree': 'Trotzdem senden',
   'hub.decline': 'Hier bleiben',
   'hub.decline.about':
-    'Sie bekommen keine Nachrichten mehr von den Mitgliedern, die folgen. Um später nachzukommen, muss ein Admin Sie dort entfernen und neu hinzufügen.',
+    'Sie bekommen keine Nachrichten mehr von den Mitgliedern, die folgen. In den Details der Gruppe können Sie ihnen später folgen.',
   'hub.decline.question': 'Nicht mit umziehen?',
   'hub.follow': 'Folgen',
+  'hub.follow.later': '{who} zu {hub} folgen',
   'hub.invited': 'Noch nicht da',
   'hub.move': 'Gruppe zu meinem Relay umziehen',
   'hub.move.about': 'Die Gruppe läuft bei {hub} weiter, mit Mitgliedern, Rollen, Verlauf und Einladungslinks.',

@@ -120,7 +120,8 @@ export default {
   'chat.typing.who': {one: '{name} is typing…', other: '{n} people are typing…'},
   'chat.unreachable': 'You cannot write here: you have blocked this person, or their account is deleted.',
   'chat.unread': 'New messages',
-  'chat.waiting': 'A member has to let this device in. That usually happens by itself.',
+  'chat.waiting':
+    'This device is not in the chat yet. It joins when a member is online, or when you follow an offered move.',
   'chats': 'Chats',
   'chats.actions': 'What to do with this chat',
   'chats.archived': {one: '1 archived chat', other: '{n} archived chats'},
@@ -415,9 +416,10 @@ export default {
   'hub.agree': 'Send anyway',
   'hub.decline': 'Stay here',
   'hub.decline.about':
-    'You will get no messages from the members who follow. To join them later, an admin must remove you there and add you again.',
+    'You will get no messages from the members who follow. You can follow them later, in the details of the group.',
   'hub.decline.question': 'Stay behind?',
   'hub.follow': 'Follow',
+  'hub.follow.later': 'Follow {who} to {hub}',
   'hub.invited': 'Not here yet',
   'hub.move': 'Move group to my relay',
   'hub.move.about': 'The group continues at {hub}, with its members, roles, history and invite links.',

@@ -125,16 +125,58 @@ fn a_recovered_member_waits_while_the_others_are_offline() {
     });
 }
 
+async fn recover_without_having_followed(world: &mut World) -> RoomId {
+    let group = group_with_admin(world).await;
+    world.back_up("bob").await;
+    world.offline("bob").await;
+    world.move_group("adam", &group).await;
+    world.wait(60).await;
+    world.recover_from_backup("phone", "bob", OldDevices::Revoke).await;
+    world.wait(120).await;
+    group
+}
+
+#[test]
+fn a_recovered_device_that_has_declined_a_move_can_follow_and_leave() {
+    story(async |world| {
+        let group = recover_without_having_followed(world).await;
+        let (phone, chat) = (&world["phone"], Conversation::Room(group));
+        world.say("phone", &chat, "a new phone").await;
+        let reason = phone.find(&chat, "a new phone").await.and_then(|queued| queued.reason);
+        assert!(reason.is_some_and(|reason| reason.contains("invites you")));
+        phone.client.decline_room_move(&group).await.expect("he is asked");
+        world.wait(600).await;
+        let refusal = phone.client.leave(&group).await.expect_err("the device is not in the group");
+        assert!(refusal.to_string().contains("can still follow"), "{refusal}");
+        let declined = phone.client.room_moves(&group).await.expect("his group").declined;
+        phone.client.follow_room(&group, Some(&declined[0].by.account)).await.expect("he has declined it");
+        world.gets("olga", &chat, "a new phone").await;
+        phone.client.leave(&group).await.expect("he is a member");
+        world.all_see("olga", &group, "olga:owner adam:admin cara:member").await;
+    });
+}
+
+#[test]
+fn a_group_that_waits_does_not_prevent_the_deletion_of_the_account() {
+    story(async |world| {
+        let group = recover_without_having_followed(world).await;
+        let phone = &world["phone"];
+        let refusal = phone.client.leave_all(false).await.expect_err("he may be the last owner");
+        assert!(refusal.to_string().contains("--end-groups"), "{refusal}");
+        let own = world.group("phone", "nina").await;
+        let refusal = phone.client.leave_all(false).await.expect_err("the option would end this group");
+        assert!(refusal.to_string().contains("last owner"), "{refusal}");
+        world.change("phone", &own, "owner", "nina").await;
+        assert!(phone.client.leave_all(true).await.expect("the group is skipped").is_empty());
+        phone.client.delete_account(&phone.words).await.expect("his words");
+        world.all_see("olga", &group, "olga:owner adam:admin cara:member").await;
+    });
+}
+
 #[test]
 fn a_backup_does_not_vouch_for_a_successor_that_the_account_has_not_entered() {
     story(async |world| {
-        let group = group_with_admin(world).await;
-        world.back_up("bob").await;
-        world.offline("bob").await;
-        world.move_group("adam", &group).await;
-        world.wait(60).await;
-        world.recover_from_backup("phone", "bob", OldDevices::Revoke).await;
-        world.wait(120).await;
+        let group = recover_without_having_followed(world).await;
         assert_eq!(
             world["phone"].count_lines(&Conversation::Room(group), "invites you to continue").await,
             1

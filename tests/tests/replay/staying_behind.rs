@@ -1,6 +1,6 @@
 //! Members and removed people who stay in a room that the group has left.
 
-use posthouse_client::{Conversation, MessageState, RoomChange, RoomState};
+use posthouse_client::{Conversation, MessageState, OldDevices, RoomChange, RoomState};
 use posthouse_spec::RoomId;
 use posthouse_spec::room::Role;
 
@@ -482,5 +482,69 @@ fn a_founder_also_tells_somebody_whom_a_newcomer_has_invited() {
             world.say("gus", &Conversation::Room(world["gus"].id_of(&group).await), "hello").await;
         }
         world.until("gus is told", is_told).await;
+    });
+}
+
+async fn follow_after_declining(world: &mut World, days: u64) {
+    let group = group(world).await;
+    let chat = Conversation::Room(group);
+    world.recover("tablet", "adam", OldDevices::Keep).await;
+    world.joins("tablet", &group).await;
+    world.relay("a").kill().await;
+    world.move_group("bob", &group).await;
+    world.wait(60).await;
+    world["adam"].client.decline_room_move(&group).await.expect("he is asked");
+    world.wait(10).await;
+    world.relay("a").start().await;
+    world.until("Olga follows", async || world["olga"].client.follow_room(&group, None).await.is_ok()).await;
+    world.wait(600).await;
+    world["adam"].client.follow_room(&group, None).await.expect_err("he has not named the offer");
+    world.pass_days(days).await;
+    world.change("olga", &group, "remove", "eve").await;
+    world.say("bob", &chat, "meanwhile").await;
+    world["adam"].client.accept(&world["bob"].alias().await).await.ok();
+    world.never_gets("adam", "meanwhile").await;
+    world["adam"].client.follow_room(&group, Some(&world["bob"].account)).await.expect("he has declined it");
+    for name in ["adam", "tablet"] {
+        world.gets(name, &chat, "meanwhile").await;
+    }
+    for text in world.all_hear_each_other("olga adam tablet bob", &group).await {
+        world.never_gets("eve", &text).await;
+    }
+}
+
+#[test]
+fn a_member_who_has_declined_a_move_follows_after_all() {
+    story(async |world| follow_after_declining(world, 1).await);
+}
+
+#[test]
+fn a_member_who_has_declined_a_move_follows_after_100_days() {
+    story(async |world| follow_after_declining(world, 100).await);
+}
+
+#[test]
+fn a_member_follows_a_declined_move_whose_founder_was_removed_since() {
+    story(async |world| {
+        let group = group(world).await;
+        world.relay("a").kill().await;
+        world.move_group("bob", &group).await;
+        world.wait(60).await;
+        world["adam"].client.decline_room_move(&group).await.expect("he is asked");
+        world.relay("a").start().await;
+        world
+            .until("Olga follows", async || world["olga"].client.follow_room(&group, None).await.is_ok())
+            .await;
+        world.wait(600).await;
+        world.change("olga", &group, "remove", "bob").await;
+        world.wait(60).await;
+        world["adam"]
+            .client
+            .follow_room(&group, Some(&world["bob"].account))
+            .await
+            .expect("he has declined it");
+        for text in world.all_hear_each_other("olga adam cara", &group).await {
+            world.never_gets("bob", &text).await;
+        }
     });
 }

@@ -57,7 +57,11 @@ pub(super) fn questions(room: &RoomId, moves: &RoomMoves, style: Style) -> Vec<S
     let returned =
         moves.returned.iter().map(|it| line(ChatNotice::RemovedIsBack { account: it.account }, it));
     let movers = moves.movers.iter().map(|it| line(ChatNotice::NeedsAdmin { account: it.account }, it));
-    rule.into_iter().chain(offers).chain(returned).chain(movers).collect()
+    let declined = moves.declined.iter().map(|it| {
+        let follow = format!("posthouse room follow {} --by {:.16}", short(room), it.by.account.to_string());
+        format!("  you have declined to continue this group at {}, and can still follow: `{follow}`", it.hub)
+    });
+    rule.into_iter().chain(offers).chain(declined).chain(returned).chain(movers).collect()
 }
 
 /// Returns what follows a line of a chat that is a question, and nothing for any other.

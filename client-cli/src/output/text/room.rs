@@ -75,8 +75,10 @@ fn about(room: &RoomSummary, style: Style) -> String {
         RoomState::Left if room.reason.as_deref() == Some(RoomSummary::IMPORTED) => {
             notes.push(style.dim("imported"))
         }
-        RoomState::Left => notes.push(style.dim(&format!("you left it{reason}"))),
-        RoomState::Removed => notes.push(style.dim(&format!("you were removed{reason}"))),
+        RoomState::Left => notes.push(style.dim("you left it")),
+        RoomState::Removed => {
+            notes.push(style.dim(&clean(room.reason.as_deref().unwrap_or("you were removed"))))
+        }
     }
     notes.join(", ")
 }

@@ -251,10 +251,11 @@ pub(crate) async fn reject(db: &mut SqliteConnection, room: &RoomId) -> Result<(
     Ok(())
 }
 
-/// Returns all refused invitations that can be opened again, oldest first.
+/// Returns all refused invitations that can be opened again, oldest first, except those to successors.
 pub(crate) async fn rejected(db: &mut SqliteConnection) -> Result<Vec<RequestRow>, VaultError> {
     let rows = sql::query(
-        "SELECT * FROM requests WHERE standing = 'blocked' AND delivery IS NOT NULL ORDER BY received, room",
+        "SELECT * FROM requests WHERE standing = 'blocked' AND delivery IS NOT NULL AND continues IS NULL
+         ORDER BY received, room",
     )
     .fetch_all(db)
     .await?;
@@ -265,7 +266,8 @@ pub(crate) async fn rejected(db: &mut SqliteConnection) -> Result<Vec<RequestRow
 /// individually.
 pub(crate) async fn reopen(db: &mut SqliteConnection, account: &AccountId) -> Result<(), VaultError> {
     sql::query(
-        "UPDATE requests SET standing = 'asking' WHERE account = ? AND standing = 'blocked' AND delivery IS NOT NULL
+        "UPDATE requests SET standing = iif(continues IS NULL, 'asking', 'accepted')
+         WHERE account = ? AND standing = 'blocked' AND delivery IS NOT NULL
              AND NOT EXISTS (SELECT 1 FROM records WHERE name = 'refused/' || lower(hex(room)) AND value IS NOT NULL)",
     )
     .bind(account.as_bytes().as_slice())
@@ -335,5 +337,23 @@ pub(crate) async fn offers(
         "SELECT q.* FROM requests q CROSS JOIN rooms r ON r.room = q.continues WHERE q.standing <> 'blocked' AND q.offered IS NOT NULL
              AND r.conversation = (SELECT conversation FROM rooms WHERE room = ?)
              AND q.consented = 0 ORDER BY q.room").bind(room.as_bytes().as_slice());
-    rows.fetch_all(db).await?.iter().map(|row| Ok((read(row)?, name(row, "offered")?))).collect()
+    rows.fetch_all(db).await?.iter().map(read_offer).collect()
+}
+
+/// Returns the offers in a room's group that the user has declined, and can still follow.
+pub(crate) async fn declined_offers(
+    db: &mut SqliteConnection,
+    room: &RoomId,
+) -> Result<Vec<(RequestRow, Domain)>, VaultError> {
+    let rows = sql::query(
+        "SELECT q.* FROM requests q CROSS JOIN rooms r ON r.room = q.continues
+         WHERE q.standing = 'blocked' AND q.offered IS NOT NULL AND q.delivery IS NOT NULL
+             AND r.conversation = (SELECT conversation FROM rooms WHERE room = ?1)
+             AND r.current IS NULL AND r.state NOT IN ('left', 'removed') ORDER BY q.received",
+    );
+    rows.bind(room.as_bytes().as_slice()).fetch_all(db).await?.iter().map(read_offer).collect()
+}
+
+fn read_offer(row: &SqliteRow) -> Result<(RequestRow, Domain), VaultError> {
+    Ok((read(row)?, name(row, "offered")?))
 }

@@ -35,7 +35,7 @@ export function followQuestions(chat, element, leavers) {
 
   async function update() {
     const details = isOver(chat) ? undefined : await call('room_show', {room, offline: true}).catch(() => undefined);
-    const state = JSON.stringify([details?.moves, chat.role]);
+    const state = JSON.stringify([details?.moves, chat.role, chat.state]);
     if (state !== shown) fill(element, details?.moves && questions(chat, details.moves, update));
     shown = state;
     const text = details ? leaversText(details, me.account) : '';
@@ -57,14 +57,23 @@ export function followQuestions(chat, element, leavers) {
  * @param {{hub: string, moves: RoomMoves}} details
  * @returns {Section}
  */
-export function hubSection({room, rules, own}, {hub, moves: {admin_readmits, movers, takes_over}}) {
+export function hubSection({room, rules, own}, {hub, moves: {admin_readmits, movers, takes_over, declined = []}}) {
   const save = (/** @type {boolean} */ admin) => call('room_readmit', {room, admin, timeout_ms: HUB_TIMEOUT});
   const audit = async () => (await import('../settings/audit.js')).openAudit(room);
   const move = () => attempt(() => moveGroup(room, own, takes_over));
+  const follow = (/** @type {PeerRef} */ by) =>
+    attempt(async () => {
+      await call('room_follow', {room, by: by.account, timeout_ms: HUB_TIMEOUT});
+      chats.invalidate(room);
+      groupMoved.emit();
+    });
   const render = () =>
     h('section.hub', {}, [
       h('h3', {}, t('hub')),
       h('p.quiet', {}, t('hub.about', {hub})),
+      declined.map(({by, hub}) =>
+        choice(() => follow(by), icon('forward'), t('hub.follow.later', {who: name(by), hub})),
+      ),
       (takes_over || hub !== me.domain) && choice(move, icon('forward'), t(takes_over ? 'hub.takeover' : 'hub.move')),
       choice(() => attempt(audit), icon('eye'), t('audit')),
       mayGovern(own, rules)
@@ -72,7 +81,7 @@ export function hubSection({room, rules, own}, {hub, moves: {admin_readmits, mov
         : admin_readmits && h('p.quiet', {}, t('hub.readmit')),
       movers.map((mover) => h('div.person-row', {}, moverQuestion(room, mover, own))),
     ]);
-  return {key: 'hub', state: [hub, me.domain, admin_readmits, movers, takes_over, rules, own], render};
+  return {key: 'hub', state: [hub, me.domain, admin_readmits, movers, takes_over, declined, rules, own], render};
 }
 
 /**
@@ -96,7 +105,7 @@ async function moveGroup(room, own, takesOver) {
  * @param {RoomMoves} moves
  * @param {() => unknown} onAnswered
  */
-function questions({key: room, role = 'member'}, {offers, returned, movers}, onAnswered) {
+function questions({key: room, role = 'member', state}, {offers, declined = [], returned, movers}, onAnswered) {
   const answer = async (/** @type {Partial<Params<'room_follow'>>} */ choice) => {
     await attempt(() => call('room_follow', {room, ...choice, timeout_ms: HUB_TIMEOUT}));
     chats.invalidate(room);
@@ -112,6 +121,11 @@ function questions({key: room, role = 'member'}, {offers, returned, movers}, onA
       button(t('hub.follow'), () => answer({by: by.account}), 'main'),
     ]),
   );
+  // For a device that is not in the group, a declined offer may be the only way in.
+  for (const {by, hub} of state === 'waiting' ? declined : []) {
+    const follow = button(t('hub.follow'), () => answer({by: by.account}));
+    rows.push(question(t('notice.move-offered', {who: name(by), hub}), follow));
+  }
   // An offer must be answered first.
   if (offers.length === 0 && returned.length > 0) {
     rows.push(
