@@ -199,7 +199,7 @@ await play(async (cast) => {
     await press(bob, 'Stay here');
     await review(bob.page, 'decline');
     await bob.page.getByRole('dialog').getByRole('button', {name: 'Stay here'}).click();
-    await bob.page.locator('.applicant-bar').waitFor({state: 'detached'});
+    await bob.page.locator('.applicant-bar', {hasText: 'invites'}).waitFor({state: 'detached'});
     await bob.openDetails();
     const follow = bob.page.getByRole('button', {name: /^Follow .* to/});
     await follow.scrollIntoViewIfNeeded();
