@@ -67,9 +67,11 @@ pub(super) async fn after_answer(
 ) -> Result<(), ClientError> {
     let (own, asker) = (tx.owner.account.id(), &request.account);
     let has_receipts = receipts::are_exchanged(tx.vault.db()?, room).await?;
-    for &Omitted { local, meant_for } in omitted {
+    for &Omitted { local, meant_for, is_withheld } in omitted {
         let (db, is_lost) = (tx.vault.db()?, meant_for == MeantFor::AskingDevice);
-        if meant_for == MeantFor::EarlierDevice && !has_receipts || !outbox::is_shown(db, local).await? {
+        // Without receipts, all old messages would seem undelivered after each recovery.
+        let needs_receipts = meant_for == MeantFor::EarlierDevice && !is_withheld;
+        if needs_receipts && !has_receipts || !outbox::is_shown(db, local).await? {
             continue;
         }
         let Some(chat) = message::by_local(db, local).await?.and_then(|message| message.room) else {
@@ -85,7 +87,7 @@ pub(super) async fn after_answer(
             undelivered::put(db, local, asker, Some(&request.device)).await?;
             if is_news && meant_for == MeantFor::EarlierDevice {
                 // That device may have read it without a receipt, so it has not failed. Some people never send receipts.
-                if receipts::delivered(db, &chat, asker).await? == 0 {
+                if needs_receipts && receipts::delivered(db, &chat, asker).await? == 0 {
                     continue;
                 }
                 let reason = describe(tx, local).await?;

@@ -208,21 +208,36 @@ fn the_new_device_is_let_in_after_a_partition_of_a_month() {
     });
 }
 
+/// Olga sends a file to be seen once to Bob's lost device. She sees that his new device does not get it.
+async fn withhold_a_file(world: &mut World, group: RoomId) {
+    let (chat, path) = (Conversation::Room(group), "code.txt".into());
+    std::fs::write(&path, "4711").expect("the folder is writable");
+    let file = FileToSend { path, name: None, treatment: Treatment::Original, voice: false, once: true };
+    world["olga"].client.send_files(&chat, vec![file], "the door code").await.expect("a file");
+    world.wait(30).await;
+    world.recover("phone", "bob", OldDevices::Revoke).await;
+    world.joins("phone", &group).await;
+    world.never_gets("phone", "the door code").await;
+    let sent = world["olga"].find(&chat, "the door code").await.expect("her message");
+    assert_eq!(sent.reason.as_deref(), Some("no receipt from bob@b.localhost"));
+}
+
 #[test]
 fn a_file_to_be_seen_once_is_not_sent_to_a_later_device() {
     story(async |world| {
         let group = write_to_a_lost_device(world).await;
-        let (chat, path) = (Conversation::Room(group), "code.txt".into());
-        std::fs::write(&path, "4711").expect("the folder is writable");
-        let file = FileToSend { path, name: None, treatment: Treatment::Original, voice: false, once: true };
-        world["olga"].client.send_files(&chat, vec![file], "the door code").await.expect("a file");
-        world.wait(30).await;
-        world.recover("phone", "bob", OldDevices::Revoke).await;
-        world.joins("phone", &group).await;
+        withhold_a_file(world, group).await;
         gets_both(world, "phone", group).await;
-        world.never_gets("phone", "the door code").await;
-        let sent = world["olga"].find(&chat, "the door code").await.expect("her message");
-        assert_eq!(sent.reason.as_deref(), Some("no receipt from bob@b.localhost"));
+    });
+}
+
+#[test]
+fn its_author_also_sees_that_if_the_recipient_has_never_sent_a_receipt() {
+    story(async |world| {
+        world.add_people("olga@a bob@b").await;
+        let group = world.group("olga", "bob").await;
+        world.offline("bob").await;
+        withhold_a_file(world, group).await;
     });
 }
 

@@ -200,6 +200,8 @@ pub(crate) async fn contents(
 pub(crate) struct Omitted {
     pub(crate) local: u64,
     pub(crate) meant_for: MeantFor,
+    /// Whether it has a file to be seen once, and would otherwise be sent again.
+    pub(crate) is_withheld: bool,
 }
 
 /// The device of an asking account for which a message was encrypted.
@@ -220,7 +222,8 @@ pub(crate) async fn omitted(
     now: Millis,
 ) -> Result<Vec<Omitted>, VaultError> {
     let rows = sql::query(concat!(
-        "SELECT s.local, s.seq FROM sent_counts s LEFT JOIN messages m ON m.local = s.local
+        "SELECT s.local, s.seq, s.seq > ?4 AND s.sealed >= ?5 AND m.content IS NOT NULL AS is_withheld
+         FROM sent_counts s LEFT JOIN messages m ON m.local = s.local
          WHERE s.room = ?1 AND s.count BETWEEN ?2 AND ?3
              AND (s.seq <= ?4 AND s.local > ?6 OR s.seq > ?4 AND (s.sealed < ?5 OR m.content IS NULL OR ",
         may_be_opened!(),
@@ -239,7 +242,7 @@ pub(crate) async fn omitted(
             seq if seq <= asker.device => MeantFor::EarlierDevice,
             _ => MeantFor::AskingDevice,
         };
-        Ok(Omitted { local: number(row, "local")?, meant_for })
+        Ok(Omitted { local: number(row, "local")?, meant_for, is_withheld: number(row, "is_withheld")? == 1 })
     };
     rows.fetch_all(db).await?.iter().map(read).collect()
 }
