@@ -569,15 +569,9 @@ async fn decide_move(
     session.refresh(options, output).await?;
     let found = resolve::room(session, room, options.offline(true), output).await?;
     let (client, room) = (session.client(), found.room);
-    let RoomMoves { offers, declined, returned, takes_over, .. } = client.room_moves(&room).await?;
+    let RoomMoves { offers, declined, takes_over, .. } = client.room_moves(&room).await?;
     let followed = match &decision {
         Decision::Follow(Some(by)) => Some(offer_of(&offers, by).or_else(|_| offer_of(&declined, by))?),
-        Decision::Follow(None) if offers.is_empty() && returned.is_empty() && !declined.is_empty() => {
-            return Err(Failure::usage(
-                "usage",
-                "you have declined this move: to follow it, add --by as `room show` says",
-            ));
-        }
         Decision::Follow(None) => offers.first(),
         _ => None,
     };

@@ -60,7 +60,7 @@ use crate::model::message::{Message, Unread};
 use crate::model::person::{PeerRef, Whoami};
 use crate::model::room_summary::{RoomState, RoomSummary};
 use crate::profile::{Profile, Unlock};
-use crate::rooms::membership::recovered::waiting_reason;
+use crate::rooms::open_moves::waiting_reason;
 use crate::rooms::slots::rounded;
 use crate::vault::Vault;
 use crate::vault::account::owner::Owner;

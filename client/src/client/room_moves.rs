@@ -20,7 +20,7 @@ use crate::rooms::lost_hub::{self, HubState};
 use crate::rooms::offers::Verdict;
 use crate::rooms::own_commit::failed;
 use crate::rooms::successor::Purpose;
-use crate::rooms::{offers, owners, switch};
+use crate::rooms::{offers, open_moves, owners, switch};
 use crate::rooms::{readmission, successor};
 use crate::vault::db::sql::SqliteConnection;
 use crate::vault::people::requests::Answer;
@@ -118,7 +118,7 @@ impl Client {
         let mut offers = requests::offers(tx.vault.db()?, &row.room).await?;
         offers.retain(|(request, _)| by.is_none_or(|by| *by == request.account));
         if offers.is_empty() {
-            offers = requests::declined_offers(tx.vault.db()?, &row.room).await?;
+            offers = open_moves::declined(tx.vault.db()?, &row.room).await?;
             offers.retain(|(request, _)| by == Some(&request.account));
             for (request, _) in &offers {
                 offers::reopen(&mut tx, request).await?;
@@ -147,6 +147,15 @@ impl Client {
         }
         let mut returned = memberships::violated(tx.vault.db()?, &row.chat, &row.room).await?;
         returned.retain(|removal| removal.is_back);
+        if returned.is_empty()
+            && by.is_none()
+            && !open_moves::declined(tx.vault.db()?, &row.room).await?.is_empty()
+        {
+            return Err(failed(
+                doing,
+                &"you have declined this move: to follow it, add --by as `room show` says",
+            ));
+        }
         // The device may have followed by itself.
         if returned.is_empty() && row.room == row.chat || by.is_some() {
             return Err(failed(doing, &"there is no such offer to move it"));
@@ -208,7 +217,7 @@ impl Client {
         for (request, hub) in requests::offers(db, &row.room).await? {
             moves.offers.push(SuccessorOffer { by: peer(db, request.account).await?, hub });
         }
-        for (request, hub) in requests::declined_offers(db, &row.room).await? {
+        for (request, hub) in open_moves::declined(db, &row.room).await? {
             moves.declined.push(SuccessorOffer { by: peer(db, request.account).await?, hub });
         }
         for removal in memberships::violated(db, &row.chat, &row.room).await? {

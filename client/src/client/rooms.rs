@@ -17,6 +17,7 @@ use crate::model::room_summary::{RoomRules, RoomState};
 use crate::model::shown_name::Names;
 use crate::rooms::client_tx::ClientTx;
 use crate::rooms::notes::keep_if_alone;
+use crate::rooms::open_moves::waiting_reason;
 use crate::rooms::own_commit::failed;
 use crate::rooms::{after_commit, create, leaving, membership, plan, profile, room_events};
 use crate::vault::delivery::outbox;
@@ -286,7 +287,7 @@ pub(super) async fn usable_room(tx: &mut ClientTx<'_>, room: &RoomId) -> Result<
         RoomState::Founding | RoomState::Active => Ok(row),
         RoomState::Broken if rejoins::is_wanted(tx.vault.db()?, &row.room).await? => Ok(row),
         _ if room::is_awaited(tx.vault.db()?, room).await? => {
-            let reason = membership::recovered::waiting_reason(tx.vault.db()?, room).await?;
+            let reason = waiting_reason(tx.vault.db()?, room).await?;
             Err(RoomFault::Over { state: "not open to this device yet", reason }.into())
         }
         _ => Err(closed(row)),

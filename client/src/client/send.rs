@@ -19,7 +19,7 @@ use crate::model::message::SentToRoom;
 use crate::model::room::MessageKind;
 use crate::rooms::client_tx::ClientTx;
 use crate::rooms::introduction;
-use crate::rooms::membership::recovered::waiting_reason;
+use crate::rooms::open_moves::waiting_reason;
 use crate::rooms::slots::rounded;
 use crate::text::mention::mentioned;
 use crate::vault::account::records;

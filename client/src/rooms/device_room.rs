@@ -246,7 +246,8 @@ async fn apply(tx: &mut ClientTx<'_>, record: &Record) -> Result<(), ClientError
             } else if let Some(request) = requests::by_room(tx.vault.db()?, &room).await? {
                 requests::reopen(tx.vault.db()?, &request.account).await?;
                 let (_, standing) = contacts::alias_and_standing(tx.vault.db()?, &request.account).await?;
-                if standing == Relationship::Contact {
+                // Following a move accepts nothing else from the mover.
+                if standing == Relationship::Contact && request.continues.is_none() {
                     requests::answer(tx.vault.db()?, &request.account, Answer::Accepted).await?;
                 }
                 tx.work = true;

@@ -8,7 +8,7 @@
 //! - A device that can no longer follow a room (`desync`) rejoins it (`rejoin`).
 //! - Messages that are lost on their way come again (`counts`, `lost_messages`), or their sender is told (`undelivered`).
 //! - A group can continue at another hub (`succession_rules`, `successor`, `switch`, `returns`, `offers`, `lineage`, `membership`, `rights`,
-//!   `twin_chats`), and a member at another relay (`moved_accounts`, `readmission`).
+//!   `twin_chats`, `open_moves`), and a member at another relay (`moved_accounts`, `readmission`).
 //! - A group can follow teams (`team_rule`, `team_changes`), and outlives its owners (`owners`).
 
 pub(crate) mod account_changes;
@@ -52,6 +52,7 @@ pub(crate) mod message_actions;
 pub(crate) mod moved_accounts;
 pub(crate) mod notes;
 pub(crate) mod offers;
+pub(crate) mod open_moves;
 pub(crate) mod own_commit;
 pub(crate) mod owners;
 pub(crate) mod plan;

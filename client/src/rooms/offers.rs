@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use posthouse_crypto::room::Observer;
-use posthouse_spec::account::KeyClaim;
+use posthouse_spec::account::{Continues, KeyClaim};
 use posthouse_spec::cbor::List;
 use posthouse_spec::client::delivery::{Delivery, WelcomeDelivery};
 use posthouse_spec::content::Unread;
@@ -69,29 +69,14 @@ pub(crate) async fn judge(
     let Some(mut current) = room::current(tx.vault.db()?, &previous).await? else {
         return later_if_invited(tx, &previous).await;
     };
-    let (hub, founder) = (room.context().ordering.leader.domain.clone(), request.account);
+    let founder = request.account;
     // A relay could put a member's claim and leaf into a room of its own.
     let inviter =
         room.signer(&welcome.group_info).filter(|by| by.account == founder && by.device == device).cloned();
     let Some(inviter) = inviter.filter(|_| current.is_group() && room.context().kind == current.kind) else {
         return Ok(Verdict::Unrelated);
     };
-    let mut skipped = continues.ancestors.map_or_else(Vec::new, List::into_vec);
-    let is_rival = (!skipped.is_empty() || continues.hearsay.is_some()) && !skipped.contains(&previous);
-    skipped.truncate(skipped.iter().position(|room| *room == previous).unwrap_or(0));
-    let mut succession = Succession {
-        previous,
-        hub,
-        founder,
-        role: Role::Member,
-        abandoned: false,
-        is_set_aside: false,
-        skipped,
-        based_on: None,
-        is_acting: false,
-        keeps_chat: false,
-        is_rival,
-    };
+    let mut succession = claimed_succession(&room, continues, previous, founder);
     if welcome::has_entered(&room, &tx.owner.account.now()) {
         recall_members(tx, &mut current).await?;
     }
@@ -149,6 +134,31 @@ pub(crate) async fn judge(
         }
         Some(members) => Verdict::Ask(succession, members),
     })
+}
+
+/// Returns where an invitation places its room in the group. The inviter counts as the founder, and as a plain member.
+pub(super) fn claimed_succession(
+    room: &Observer,
+    continues: Continues,
+    previous: RoomId,
+    inviter: AccountId,
+) -> Succession {
+    let mut skipped = continues.ancestors.map_or_else(Vec::new, List::into_vec);
+    let is_rival = (!skipped.is_empty() || continues.hearsay.is_some()) && !skipped.contains(&previous);
+    skipped.truncate(skipped.iter().position(|room| *room == previous).unwrap_or(0));
+    Succession {
+        previous,
+        hub: room.context().ordering.leader.domain.clone(),
+        founder: inviter,
+        role: Role::Member,
+        abandoned: false,
+        is_set_aside: false,
+        skipped,
+        based_on: None,
+        is_acting: false,
+        keeps_chat: false,
+        is_rival,
+    }
 }
 
 async fn judge_as_former_member(

@@ -1,6 +1,6 @@
 //! Members and removed people who stay in a room that the group has left.
 
-use posthouse_client::{Conversation, MessageState, OldDevices, RoomChange, RoomState};
+use posthouse_client::{ClientError, Conversation, MessageState, OldDevices, RoomChange, RoomState};
 use posthouse_spec::RoomId;
 use posthouse_spec::room::Role;
 
@@ -498,7 +498,10 @@ async fn follow_after_declining(world: &mut World, days: u64) {
     world.relay("a").start().await;
     world.until("Olga follows", async || world["olga"].client.follow_room(&group, None).await.is_ok()).await;
     world.wait(600).await;
-    world["adam"].client.follow_room(&group, None).await.expect_err("he has not named the offer");
+    let refusal =
+        world["adam"].client.follow_room(&group, None).await.expect_err("he has not named the offer");
+    // Released versions fail with this kind of error, from which the exit code follows.
+    assert!(matches!(&refusal, ClientError::Room { why, .. } if why.contains("--by")), "{refusal}");
     world.pass_days(days).await;
     world.change("olga", &group, "remove", "eve").await;
     world.say("bob", &chat, "meanwhile").await;
@@ -546,5 +549,80 @@ fn a_member_follows_a_declined_move_whose_founder_was_removed_since() {
         for text in world.all_hear_each_other("olga adam cara", &group).await {
             world.never_gets("bob", &text).await;
         }
+    });
+}
+
+#[test]
+fn a_member_who_follows_the_losing_one_of_two_declined_moves_can_still_follow_the_winner() {
+    story(async |world| {
+        world.add_people("olga@a adam@b bob@b dave@c").await;
+        let group = world.group("olga", "adam bob dave").await;
+        world.relay("a").kill().await;
+        world.cut("b", "c");
+        let mut rivals = Vec::new();
+        for name in ["bob", "dave"] {
+            world.move_group(name, &group).await;
+            rivals.push((world[name].client.room_moves(&group).await.expect("the group").current_room, name));
+        }
+        // The rank is the same, so the lower id wins.
+        rivals.sort();
+        world.restore_links();
+        let adam = &world["adam"].client;
+        let moves = async || adam.room_moves(&group).await.expect("the group");
+        world.until("Adam has both offers", async || moves().await.offers.len() == 2).await;
+        adam.decline_room_move(&group).await.expect("he is asked");
+        for (left, (room, founder)) in [(1, rivals[1]), (0, rivals[0])] {
+            adam.follow_room(&group, Some(&world[founder].account)).await.expect("he has declined it");
+            world.until("Adam has followed", async || moves().await.current_room == room).await;
+            assert_eq!(moves().await.declined.len(), left);
+        }
+        world.all_hear_each_other(&format!("adam {}", rivals[0].1), &group).await;
+    });
+}
+
+#[test]
+fn a_device_that_was_offline_while_another_one_declined_a_move_can_follow_it() {
+    story(async |world| {
+        let group = group(world).await;
+        world.recover("tablet", "adam", OldDevices::Keep).await;
+        world.joins("tablet", &group).await;
+        world.offline("tablet").await;
+        world.relay("a").kill().await;
+        world.move_group("bob", &group).await;
+        world.wait(60).await;
+        world["adam"].client.decline_room_move(&group).await.expect("he is asked");
+        world.wait(10).await;
+        world.online("tablet").await;
+        world.wait(60).await;
+        let bob = world["bob"].account;
+        world["tablet"].client.follow_room(&group, Some(&bob)).await.expect("he has declined it");
+        world.wait(60).await;
+        world.all_hear_each_other("adam tablet bob", &group).await;
+    });
+}
+
+#[test]
+fn following_a_declined_move_accepts_no_other_request_of_the_mover() {
+    story(async |world| {
+        let group = group(world).await;
+        world.introduce("bob", "adam").await;
+        let other = world.group("bob", "adam").await;
+        world.recover("tablet", "adam", OldDevices::Keep).await;
+        world.joins("tablet", &other).await;
+        world["adam"].client.leave(&other).await.expect("he is a member");
+        world.wait(30).await;
+        world.move_group("bob", &other).await;
+        world.change("bob", &other, "add", "adam").await;
+        world.relay("a").kill().await;
+        world.move_group("bob", &group).await;
+        world.wait(60).await;
+        world["adam"].client.decline_room_move(&group).await.expect("he is asked");
+        world.wait(10).await;
+        assert_eq!(world["tablet"].state(&other).await, Some(RoomState::Left));
+        let bob = world["bob"].account;
+        world["adam"].client.follow_room(&group, Some(&bob)).await.expect("he has declined it");
+        world.wait(60).await;
+        world.all_hear_each_other("adam tablet bob", &group).await;
+        assert_eq!(world["tablet"].state(&other).await, Some(RoomState::Left));
     });
 }

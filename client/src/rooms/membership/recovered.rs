@@ -2,16 +2,14 @@
 //!
 //! The relay can tell if neither the group nor the account has moved since. Otherwise admins send a card.
 
-use posthouse_spec::{AccountId, Millis, RoomId};
+use posthouse_spec::{AccountId, Millis};
 
 use super::{left_behind, rules};
-use crate::error::{ClientError, VaultError};
+use crate::error::ClientError;
 use crate::model::room_summary::RoomState;
 use crate::rooms::client_tx::ClientTx;
 use crate::rooms::{closed, lineage, owners, room_events};
 use crate::vault::account::own_move;
-use crate::vault::db::sql::SqliteConnection;
-use crate::vault::people::requests;
 use crate::vault::rooms::room::RoomRow;
 use crate::vault::rooms::{members, memberships, room};
 
@@ -65,17 +63,6 @@ async fn end_of_membership(
 /// Checks whether this device waits to be let into a group for the first time.
 pub(crate) async fn is_waiting(tx: &mut ClientTx<'_>, room: &RoomRow) -> Result<bool, ClientError> {
     Ok(room.is_group() && room.is_current() && lineage::is_new_device(tx, room).await?)
-}
-
-/// Returns why this device is not in a room yet.
-pub(crate) async fn waiting_reason(db: &mut SqliteConnection, room: &RoomId) -> Result<String, VaultError> {
-    Ok(if let Some((offer, hub)) = requests::offers(db, room).await?.first() {
-        format!("{} invites you to continue this group at {hub}: see `room show`", offer.alias)
-    } else if let Some((_, hub)) = requests::declined_offers(db, room).await?.first() {
-        format!("you have declined to continue this group at {hub}, and can still follow: see `room show`")
-    } else {
-        "waiting for a member to let this device in".to_owned()
-    })
 }
 
 /// Checks whether the sender of a card could remove this account when the backup was made.

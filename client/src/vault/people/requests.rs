@@ -337,23 +337,20 @@ pub(crate) async fn offers(
         "SELECT q.* FROM requests q CROSS JOIN rooms r ON r.room = q.continues WHERE q.standing <> 'blocked' AND q.offered IS NOT NULL
              AND r.conversation = (SELECT conversation FROM rooms WHERE room = ?)
              AND q.consented = 0 ORDER BY q.room").bind(room.as_bytes().as_slice());
-    rows.fetch_all(db).await?.iter().map(read_offer).collect()
+    rows.fetch_all(db).await?.iter().map(|row| Ok((read(row)?, name(row, "offered")?))).collect()
 }
 
-/// Returns the offers in a room's group that the user has declined, and can still follow.
-pub(crate) async fn declined_offers(
+/// Returns the invitations to successors in a room's group that the user has refused on any device.
+pub(crate) async fn declined(
     db: &mut SqliteConnection,
     room: &RoomId,
-) -> Result<Vec<(RequestRow, Domain)>, VaultError> {
+) -> Result<Vec<RequestRow>, VaultError> {
     let rows = sql::query(
         "SELECT q.* FROM requests q CROSS JOIN rooms r ON r.room = q.continues
-         WHERE q.standing = 'blocked' AND q.offered IS NOT NULL AND q.delivery IS NOT NULL
-             AND r.conversation = (SELECT conversation FROM rooms WHERE room = ?1)
-             AND r.current IS NULL AND r.state NOT IN ('left', 'removed') ORDER BY q.received",
+         WHERE q.standing = 'blocked' AND r.conversation = (SELECT conversation FROM rooms WHERE room = ?)
+             AND (q.offered IS NOT NULL
+                 OR EXISTS (SELECT 1 FROM records WHERE name = 'refused/' || lower(hex(q.room)) AND value IS NOT NULL))
+         ORDER BY q.received",
     );
-    rows.bind(room.as_bytes().as_slice()).fetch_all(db).await?.iter().map(read_offer).collect()
-}
-
-fn read_offer(row: &SqliteRow) -> Result<(RequestRow, Domain), VaultError> {
-    Ok((read(row)?, name(row, "offered")?))
+    rows.bind(room.as_bytes().as_slice()).fetch_all(db).await?.iter().map(read).collect()
 }
