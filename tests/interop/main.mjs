@@ -43,9 +43,11 @@ const taken = (envelope, container) => {
   captured += 1
   const file = join(target.capture, `relay-envelope-${captured}.cose`)
   writeFileSync(file, container)
-  writeFileSync(join(target.capture, 'relay-manifest.cose'), relay.pins.get(envelope.origin))
+  // Each envelope has its own copy, because the test reads it while the next envelope arrives.
+  const manifest = join(target.capture, `relay-manifest-${captured}.cose`)
+  writeFileSync(manifest, relay.pins.get(envelope.origin))
   const items = envelope.items.map((item) => ({ name: itemName(item), bytes: item.toString('hex') }))
-  tell('envelope', { from: envelope.origin, class: envelope.class, first: envelope.first, file, items })
+  tell('envelope', { from: envelope.origin, class: envelope.class, first: envelope.first, file, manifest, items })
 }
 
 const run = async (name, check, by) => {

@@ -15,10 +15,11 @@ mod scim;
 mod sign_in;
 mod tools;
 
+use std::path::Path;
+
 use anyhow::{Context as _, Result, ensure};
 use js_relay::JsRelay;
 use posthouse_spec::Cbor as _;
-use posthouse_spec::content::MimiContent;
 use posthouse_spec::envelope::Item;
 use posthouse_tests::{CliUser, Network};
 use remote_member::RemoteMember;
@@ -79,8 +80,8 @@ async fn letters(tools: &Tools, network: &Network, js_relay: &mut JsRelay) -> Re
     ensure!(hello["from"] == OURS, "{hello}");
     let text = loop {
         let envelope = js_relay.until("envelope").await?;
-        let file = envelope["file"].as_str().context("an envelope is in a file")?.to_owned();
-        tools.check_envelope(&js_relay.captured("relay-manifest.cose"), file.as_ref(), OURS, THEIRS).await?;
+        let path = |field: &str| envelope[field].as_str().map(Path::new).context("no path in the event");
+        tools.check_envelope(path("manifest")?, path("file")?, OURS, THEIRS).await?;
         for item in js_relay::items(&envelope)? {
             carol.take(&item)?;
         }
@@ -101,9 +102,4 @@ async fn letters(tools: &Tools, network: &Network, js_relay: &mut JsRelay) -> Re
     let read = lines.iter().any(|line| line["direction"] == "in" && line["text"] == "hello, Alice");
     ensure!(read, "Alice has {lines:?}");
     Ok(())
-}
-
-fn text_of(content: &[u8]) -> Result<String> {
-    let content = MimiContent::from_cbor(content)?;
-    Ok(content.as_text().context("the message is not a text")?.to_owned())
 }

@@ -78,7 +78,8 @@ impl RemoteMember {
         let Some(room) = self.room.as_mut() else { return Ok(()) };
         for message in self.aside.drain(..) {
             let opened = room.open(&mut self.keys, &message.body)?;
-            self.read.push(super::text_of(&opened.content)?);
+            // Markers and settings travel in the same room.
+            self.read.extend(MimiContent::from_cbor(&opened.content)?.as_text().map(str::to_owned));
         }
         Ok(())
     }
