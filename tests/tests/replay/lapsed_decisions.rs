@@ -53,6 +53,7 @@ async fn settle_a_removal(world: &mut World, mover: Mover, answer: &str) -> Room
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn the_owner_is_told_of_a_lapsed_removal_and_repeats_it() {
     story(async |world| {
         let group = settle_a_removal(world, Mover::Admin, "remove").await;
@@ -62,6 +63,7 @@ fn the_owner_is_told_of_a_lapsed_removal_and_repeats_it() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn the_owner_overrules_a_lapsed_removal_for_everybody() {
     story(async |world| {
         let group = settle_a_removal(world, Mover::Owner, "add").await;
@@ -89,21 +91,25 @@ const WITHOUT_MAL: &str = "olga:owner bob:member cara:member";
 const WITH_MAL: &str = "olga:owner mal:member bob:member cara:member";
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_newcomer_of_a_removed_admin_is_not_left_in_the_former_room() {
     story(async |world| let_an_addition_lapse(world, Mover::Owner, "remove", WITHOUT_MAL).await);
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_newcomer_of_a_removed_admin_is_not_left_in_that_admins_successor() {
     story(async |world| let_an_addition_lapse(world, Mover::Admin, "remove", WITHOUT_MAL).await);
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_newcomer_of_a_demoted_admin_is_not_left_in_the_former_room() {
     story(async |world| let_an_addition_lapse(world, Mover::Owner, "member", WITH_MAL).await);
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_newcomer_of_a_demoted_admin_is_not_left_in_that_admins_successor() {
     story(async |world| let_an_addition_lapse(world, Mover::Admin, "member", WITH_MAL).await);
 }
@@ -123,16 +129,19 @@ async fn announce_too_late(world: &mut World, mover: Mover) {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_post_that_arrives_after_the_demotion_leaves_a_line() {
     story(async |world| announce_too_late(world, Mover::Owner).await);
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_post_that_is_sent_again_after_the_demotion_leaves_a_line() {
     story(async |world| announce_too_late(world, Mover::Admin).await);
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn an_addition_that_a_removed_admin_has_only_carried_over_counts() {
     story(async |world| {
         world.add_people("olga@a mal@b adam@c nina@c").await;
@@ -179,6 +188,7 @@ async fn follow_a_removed_founder(world: &mut World) -> RoomId {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn the_followers_of_a_removed_founder_reach_the_owner() {
     story(async |world| {
         let group = follow_a_removed_founder(world).await;
@@ -192,6 +202,7 @@ fn the_followers_of_a_removed_founder_reach_the_owner() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn they_also_do_if_one_agrees_and_the_other_leaves() {
     story(async |world| {
         let group = follow_a_removed_founder(world).await;
@@ -203,6 +214,7 @@ fn they_also_do_if_one_agrees_and_the_other_leaves() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn decisions_about_members_who_have_not_arrived_have_one_line_each() {
     story(async |world| {
         let group = split(world, Mover::Owner, Role::Member).await;
@@ -217,6 +229,7 @@ fn decisions_about_members_who_have_not_arrived_have_one_line_each() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn the_followers_of_a_deleted_founder_reach_the_owner() {
     story(async |world| {
         let group = split(world, Mover::Admin, Role::Member).await;
@@ -229,6 +242,7 @@ fn the_followers_of_a_deleted_founder_reach_the_owner() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn the_followers_of_an_offline_founder_reach_the_owner() {
     story(async |world| {
         let group = split(world, Mover::Admin, Role::Member).await;
@@ -246,6 +260,7 @@ fn the_followers_of_an_offline_founder_reach_the_owner() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn the_followers_of_an_offline_founder_wait_if_the_owners_relay_fails_again() {
     story(async |world| {
         let group = plan_for_the_owner(world).await;
@@ -258,6 +273,7 @@ fn the_followers_of_an_offline_founder_wait_if_the_owners_relay_fails_again() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn the_followers_of_an_online_founder_do_not_move_again() {
     story(async |world| {
         let group = split(world, Mover::Admin, Role::Member).await;
@@ -268,6 +284,7 @@ fn the_followers_of_an_online_founder_do_not_move_again() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn the_mover_is_not_named_for_somebody_elses_addition() {
     story(async |world| {
         world.add_people("olga@a mal@b nina@c dave@b").await;
@@ -300,6 +317,7 @@ async fn plan_for_the_owner(world: &mut World) -> RoomId {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_follower_reads_the_mailbox_before_moving_for_the_owner() {
     story(async |world| {
         let chat = Conversation::Room(plan_for_the_owner(world).await);
@@ -313,6 +331,7 @@ fn a_follower_reads_the_mailbox_before_moving_for_the_owner() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn nobody_moves_for_a_deleted_owner() {
     story(async |world| {
         let chat = Conversation::Room(plan_for_the_owner(world).await);

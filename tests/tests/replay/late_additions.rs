@@ -72,26 +72,31 @@ async fn partition(world: &mut World, movers: &[&str], writes: bool) {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_newcomer_is_told_of_a_member_who_was_cut_off_from_the_hub() {
     story(async |world| partition(world, &[], true).await);
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_newcomer_to_a_successor_is_told_of_a_member_who_wrote_in_the_former_room() {
     story(async |world| partition(world, &["olga"], true).await);
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_newcomer_to_a_former_room_is_told_of_a_member_who_wrote_in_the_successor() {
     story(async |world| partition(world, &["adam"], true).await);
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_newcomer_is_not_told_of_messages_from_before_the_addition() {
     story(async |world| partition(world, &["olga"], false).await);
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_newcomer_is_not_told_of_messages_from_the_time_in_which_the_addition_has_waited() {
     story(async |world| {
         let group = group(world, "olga@a adam@a finn@b").await;
@@ -128,16 +133,19 @@ async fn lost_addition(world: &mut World, was_removed: bool) {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_newcomer_is_told_of_a_member_who_wrote_after_a_restore_had_lost_the_addition() {
     story(async |world| lost_addition(world, false).await);
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn somebody_who_is_back_is_told_of_a_member_who_wrote_after_a_restore_had_lost_the_addition() {
     story(async |world| lost_addition(world, true).await);
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn an_author_sees_the_loss_of_a_text_to_somebody_whom_the_other_side_has_removed_and_added_again() {
     story(async |world| {
         let group = group(world, "olga@a adam@b finn@a").await;

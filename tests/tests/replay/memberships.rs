@@ -7,6 +7,7 @@ use posthouse_spec::room::Role;
 use crate::bed::{World, story};
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_repeated_removal_does_not_outweigh_a_later_addition() {
     story(async |world| {
         world.add_people("olga@a adam@b dave@c").await;
@@ -34,6 +35,7 @@ fn a_repeated_removal_does_not_outweigh_a_later_addition() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_member_who_was_away_learns_who_has_left_and_who_was_removed() {
     story(async |world| {
         world.add_people("olga@a bob@a dave@a eve@a").await;
@@ -52,6 +54,7 @@ fn a_member_who_was_away_learns_who_has_left_and_who_was_removed() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn the_successor_of_somebody_who_was_removed_bothers_nobody() {
     story(async |world| {
         world.add_people("olga@a bob@a mal@b").await;
@@ -70,6 +73,7 @@ fn the_successor_of_somebody_who_was_removed_bothers_nobody() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_takeover_that_loses_keeps_no_removal_after_a_second_move() {
     story(async |world| {
         world.add_relay("a", true).await;
@@ -95,6 +99,7 @@ fn a_takeover_that_loses_keeps_no_removal_after_a_second_move() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_newcomer_sees_who_is_banned_although_their_relay_has_no_member() {
     story(async |world| {
         world.add_people("olga@a bob@a eve@b").await;
@@ -111,6 +116,7 @@ fn a_newcomer_sees_who_is_banned_although_their_relay_has_no_member() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_leave_and_changes_that_have_waited_outweigh_no_later_decision() {
     story(async |world| {
         world.add_people("olga@a adam@b ben@b eve@b mal@b").await;
@@ -164,16 +170,19 @@ async fn a_removed_founder_returns(world: &mut World, has_moved_since: bool) {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_removed_founder_returns_to_the_first_room() {
     story(async |world| a_removed_founder_returns(world, false).await);
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_removed_founder_returns_to_another_successor() {
     story(async |world| a_removed_founder_returns(world, true).await);
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_leave_that_arrives_late_does_not_outweigh_a_later_addition() {
     story(async |world| {
         world.add_people("olga@a eve@a adam@b").await;
@@ -191,6 +200,7 @@ fn a_leave_that_arrives_late_does_not_outweigh_a_later_addition() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_leave_that_a_restore_has_lost_or_that_has_expired_comes_again() {
     story(async |world| {
         world.add_people("olga@a bob@a cara@a").await;
@@ -215,6 +225,7 @@ fn a_leave_that_a_restore_has_lost_or_that_has_expired_comes_again() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn somebody_who_leaves_and_is_added_again_while_away_is_invited() {
     story(async |world| {
         world.add_people("olga@a bob@a").await;
@@ -234,6 +245,7 @@ fn somebody_who_leaves_and_is_added_again_while_away_is_invited() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_ban_that_has_waited_with_a_move_holds_in_the_rival_that_wins() {
     story(async |world| {
         world.add_people("olga@a adam@b bob@b cara@a").await;
@@ -274,16 +286,19 @@ async fn a_lost_leave_holds(world: &mut World, healer: &str) {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_lost_leave_holds_if_the_owner_heals_the_group() {
     story(async |world| a_lost_leave_holds(world, "olga").await);
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_lost_leave_holds_if_a_plain_member_heals_the_group() {
     story(async |world| a_lost_leave_holds(world, "bob").await);
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn somebody_who_has_left_and_was_invited_again_keeps_the_invitation_in_a_move() {
     story(async |world| {
         world.add_people("olga@a bob@a").await;
@@ -341,21 +356,25 @@ async fn a_team_undoes_no_removal(world: &mut World, moves: bool, adder: &str) {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_team_does_not_overtake_a_removal_that_waits() {
     story(async |world| a_team_undoes_no_removal(world, false, "olga").await);
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_team_does_not_undo_a_removal_in_a_successor() {
     story(async |world| a_team_undoes_no_removal(world, true, "olga").await);
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn an_admin_takes_back_what_a_plain_member_has_added_for_a_team() {
     story(async |world| a_team_undoes_no_removal(world, true, "bob").await);
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_person_undoes_a_removal_although_the_founder_of_a_successor_has_missed_that() {
     story(async |world| {
         let group = group_with_team(world).await;
@@ -372,6 +391,7 @@ fn a_person_undoes_a_removal_although_the_founder_of_a_successor_has_missed_that
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_founder_does_not_repeat_a_ban_that_ends_later_in_a_long_mailbox() {
     story(async |world| {
         world.add_people("olga@a adam@b eve@a fred@b").await;
@@ -395,6 +415,7 @@ fn a_founder_does_not_repeat_a_ban_that_ends_later_in_a_long_mailbox() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_move_while_offline_keeps_a_removal_by_an_admin_whose_role_is_new() {
     story(async |world| {
         world.add_people("olga@a adam@b bob@a eve@a").await;
@@ -415,6 +436,7 @@ fn a_move_while_offline_keeps_a_removal_by_an_admin_whose_role_is_new() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_member_stays_while_their_new_device_is_not_confirmed() {
     story(async |world| {
         world.add_people("olga@a adam@b dave@c").await;
@@ -432,6 +454,7 @@ fn a_member_stays_while_their_new_device_is_not_confirmed() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_move_while_offline_keeps_the_roles_and_bans_of_an_owner_who_never_returns() {
     story(async |world| {
         world.add_people("olga@a adam@b bob@a eve@a").await;
@@ -452,6 +475,7 @@ fn a_move_while_offline_keeps_the_roles_and_bans_of_an_owner_who_never_returns()
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_move_while_offline_takes_the_result_of_all_missed_changes() {
     story(async |world| {
         world.add_people("olga@a adam@b bob@a eve@a mal@a").await;
@@ -482,6 +506,7 @@ fn a_move_while_offline_takes_the_result_of_all_missed_changes() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_device_that_has_missed_a_return_does_not_leave_the_successor() {
     story(async |world| {
         world.add_people("olga@a bob@a").await;
@@ -502,6 +527,7 @@ fn a_device_that_has_missed_a_return_does_not_leave_the_successor() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_founder_does_not_repeat_the_changes_of_an_owner_whom_they_demote() {
     story(async |world| {
         world.add_people("olga@a mal@a bob@a").await;
@@ -519,6 +545,7 @@ fn a_founder_does_not_repeat_the_changes_of_an_owner_whom_they_demote() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_removal_does_not_overtake_an_addition_that_waits_for_the_persons_relay() {
     story(async |world| {
         world.add_people("olga@a eve@b").await;

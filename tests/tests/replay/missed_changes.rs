@@ -43,6 +43,7 @@ async fn rules(world: &World, group: &RoomId) -> [Role; 2] {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_ban_and_the_rules_of_both_sides_outlast_a_partition_and_the_loss_of_their_author() {
     story(async |world| {
         let group = group(world).await;
@@ -56,6 +57,7 @@ fn a_ban_and_the_rules_of_both_sides_outlast_a_partition_and_the_loss_of_their_a
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn another_owner_repeats_a_demotion_whose_author_is_lost() {
     story(async |world| {
         let group = group(world).await;
@@ -70,6 +72,7 @@ fn another_owner_repeats_a_demotion_whose_author_is_lost() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn an_owner_who_has_moved_the_group_repeats_a_promotion_whose_author_is_lost() {
     story(async |world| {
         let group = group(world).await;
@@ -84,6 +87,7 @@ fn an_owner_who_has_moved_the_group_repeats_a_promotion_whose_author_is_lost() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_founder_who_steps_down_does_not_escape_a_demotion() {
     story(async |world| {
         let group = group(world).await;
@@ -96,6 +100,7 @@ fn a_founder_who_steps_down_does_not_escape_a_demotion() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn an_admin_who_is_invited_late_does_not_lift_a_ban_that_was_lifted_and_made_again() {
     story(async |world| {
         world.add_people("olga@a adam@b bob@b cara@c eve@a").await;
@@ -118,6 +123,7 @@ fn an_admin_who_is_invited_late_does_not_lift_a_ban_that_was_lifted_and_made_aga
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn an_author_restores_a_ban_of_which_the_founder_has_seen_only_the_end() {
     story(async |world| {
         let group = group(world).await;
@@ -139,6 +145,7 @@ fn an_author_restores_a_ban_of_which_the_founder_has_seen_only_the_end() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn an_admin_who_has_left_and_returned_unseen_is_a_plain_member() {
     story(async |world| {
         let group = group(world).await;
@@ -180,16 +187,19 @@ async fn a_waiting_repetition_yields(world: &mut World, by: &str) {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_waiting_repetition_yields_to_a_change_by_the_user() {
     story(async |world| a_waiting_repetition_yields(world, "adam").await);
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_waiting_repetition_yields_to_a_change_that_has_expired_unread() {
     story(async |world| a_waiting_repetition_yields(world, "bob").await);
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_newcomer_comes_along_although_the_move_has_missed_the_role_of_their_inviter() {
     story(async |world| {
         let group = group(world).await;
@@ -204,6 +214,7 @@ fn a_newcomer_comes_along_although_the_move_has_missed_the_role_of_their_inviter
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn somebody_whose_ban_has_ended_in_a_partition_comes_along() {
     story(async |world| {
         let group = group(world).await;
@@ -218,6 +229,7 @@ fn somebody_whose_ban_has_ended_in_a_partition_comes_along() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn an_admin_repeats_a_ban_that_the_hub_has_lost_together_with_its_author() {
     story(async |world| {
         let group = group(world).await;
@@ -239,6 +251,7 @@ fn an_admin_repeats_a_ban_that_the_hub_has_lost_together_with_its_author() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn those_who_return_do_not_repeat_a_ban_that_was_repeated_and_lifted() {
     story(async |world| {
         let group = group(world).await;
@@ -258,6 +271,7 @@ fn those_who_return_do_not_repeat_a_ban_that_was_repeated_and_lifted() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_ban_that_ends_in_a_partition_does_not_end_the_ban_of_the_other_side() {
     story(async |world| {
         let group = group(world).await;
@@ -274,6 +288,7 @@ fn a_ban_that_ends_in_a_partition_does_not_end_the_ban_of_the_other_side() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn nobody_repeats_the_changes_of_an_admin_whom_the_successor_has_demoted() {
     story(async |world| {
         let group = group(world).await;
@@ -289,6 +304,7 @@ fn nobody_repeats_the_changes_of_an_admin_whom_the_successor_has_demoted() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn the_rule_of_a_founder_outweighs_one_that_they_have_missed() {
     story(async |world| {
         let group = group(world).await;
@@ -308,6 +324,7 @@ fn the_rule_of_a_founder_outweighs_one_that_they_have_missed() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_removal_in_a_losing_successor_stays_if_its_founder_has_become_an_owner() {
     story(async |world| {
         let group = group(world).await;
@@ -327,6 +344,7 @@ fn a_removal_in_a_losing_successor_stays_if_its_founder_has_become_an_owner() {
 
 /// Olga follows Bob's successor, which lacks Fred's change, and then outbids Dave's offer.
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_rule_comes_again_that_an_owner_has_lost_by_following_a_weaker_successor() {
     story(async |world| {
         world.add_people("olga@a bob@b dave@c fred@d").await;
@@ -359,6 +377,7 @@ fn a_rule_comes_again_that_an_owner_has_lost_by_following_a_weaker_successor() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn the_end_of_a_repeated_ban_holds_in_a_rival_that_has_the_original() {
     story(async |world| {
         let group = group(world).await;
@@ -379,6 +398,7 @@ fn the_end_of_a_repeated_ban_holds_in_a_rival_that_has_the_original() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_rule_is_not_repeated_by_those_who_know_that_its_device_is_revoked() {
     story(async |world| {
         let group = group(world).await;
@@ -410,6 +430,7 @@ async fn conflicting_rules(world: &mut World, [first, second]: [&str; 2]) -> Roo
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_later_rule_of_the_successor_is_not_replaced_even_for_a_moment() {
     story(async |world| {
         let group = conflicting_rules(world, ["olga", "adam"]).await;
@@ -424,6 +445,7 @@ fn a_later_rule_of_the_successor_is_not_replaced_even_for_a_moment() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_later_rule_of_the_former_room_counts_although_its_author_is_lost() {
     story(async |world| {
         let group = conflicting_rules(world, ["adam", "olga"]).await;
@@ -433,6 +455,7 @@ fn a_later_rule_of_the_former_room_counts_although_its_author_is_lost() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn another_owner_repeats_a_transfer_whose_author_is_lost() {
     story(async |world| {
         let group = group(world).await;
@@ -448,6 +471,7 @@ fn another_owner_repeats_a_transfer_whose_author_is_lost() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_waiting_demotion_ends_a_missed_promotion_for_the_other_owners_too() {
     story(async |world| {
         let group = group(world).await;
@@ -467,6 +491,7 @@ fn a_waiting_demotion_ends_a_missed_promotion_for_the_other_owners_too() {
 
 /// The seed chooses who moves the group, what the three owners decide, and in which order they come back.
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn the_latest_of_many_decisions_on_three_sides_count() {
     const OWNERS: [&str; 3] = ["olga", "adam", "cara"];
     const ROLES: [Role; 3] = [Role::Member, Role::Admin, Role::Owner];
@@ -518,6 +543,7 @@ async fn move_unaware(world: &mut World, group: &RoomId) {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_founder_catches_up_with_two_transfers() {
     story(async |world| {
         let group = group(world).await;
@@ -531,6 +557,7 @@ fn a_founder_catches_up_with_two_transfers() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_transfer_counts_although_its_author_has_left_since() {
     story(async |world| {
         let group = group(world).await;
@@ -544,6 +571,7 @@ fn a_transfer_counts_although_its_author_has_left_since() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn an_owner_stays_one_if_the_other_side_has_removed_the_recipient_of_her_transfer() {
     story(async |world| {
         let group = group(world).await;
@@ -563,6 +591,7 @@ fn an_owner_stays_one_if_the_other_side_has_removed_the_recipient_of_her_transfe
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_ban_counts_although_its_author_was_an_admin_only_during_the_partition() {
     story(async |world| {
         let group = group(world).await;
@@ -578,6 +607,7 @@ fn a_ban_counts_although_its_author_was_an_admin_only_during_the_partition() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_later_decision_counts_although_it_has_changed_nothing_on_its_side() {
     story(async |world| {
         let group = group(world).await;
@@ -592,6 +622,7 @@ fn a_later_decision_counts_although_it_has_changed_nothing_on_its_side() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_plain_founder_hands_the_group_to_the_owner_of_whom_they_learn_late() {
     story(async |world| {
         let group = group(world).await;
@@ -609,6 +640,7 @@ fn a_plain_founder_hands_the_group_to_the_owner_of_whom_they_learn_late() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_later_removal_ends_a_missed_promotion_although_the_member_is_back() {
     story(async |world| {
         let group = group(world).await;
@@ -626,6 +658,7 @@ fn a_later_removal_ends_a_missed_promotion_although_the_member_is_back() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn the_chat_ascribes_no_decision_to_a_founder_who_has_only_missed_and_repeated_it() {
     story(async |world| {
         let group = group(world).await;
@@ -645,6 +678,7 @@ fn the_chat_ascribes_no_decision_to_a_founder_who_has_only_missed_and_repeated_i
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_founder_who_was_made_an_owner_unawares_stays_one_in_the_next_move() {
     story(async |world| {
         let group = group(world).await;
@@ -663,6 +697,7 @@ fn a_founder_who_was_made_an_owner_unawares_stays_one_in_the_next_move() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_decision_that_changes_nothing_in_the_former_room_outweighs_an_earlier_one_in_the_successor() {
     story(async |world| {
         let group = group(world).await;
@@ -677,6 +712,7 @@ fn a_decision_that_changes_nothing_in_the_former_room_outweighs_an_earlier_one_i
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_decision_that_changes_nothing_in_the_former_room_yields_to_a_later_one_in_the_successor() {
     story(async |world| {
         let group = group(world).await;
@@ -691,6 +727,7 @@ fn a_decision_that_changes_nothing_in_the_former_room_yields_to_a_later_one_in_t
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_founder_catches_up_with_a_promotion_whose_device_was_replaced_since() {
     story(async |world| {
         let group = group(world).await;
@@ -707,6 +744,7 @@ fn a_founder_catches_up_with_a_promotion_whose_device_was_replaced_since() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn somebody_who_is_an_owner_only_in_a_plain_members_successor_cannot_outbid_an_admins_move() {
     story(async |world| {
         world.add_people("olga@a adam@b bob@b cara@b").await;

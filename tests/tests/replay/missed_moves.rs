@@ -34,11 +34,13 @@ async fn recover_after_a_move(world: &mut World, name: &str, old: OldDevices) {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn an_owner_recovers_from_a_backup_that_is_older_than_the_move() {
     story(async |world| recover_after_a_move(world, "olga", OldDevices::Revoke).await);
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_member_recovers_from_a_backup_that_is_older_than_the_move() {
     story(async |world| recover_after_a_move(world, "bob", OldDevices::Keep).await);
 }
@@ -57,6 +59,7 @@ async fn recover_as_a_former_member(world: &mut World, name: &str, group: RoomId
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_recovered_device_learns_of_a_removal_since_its_backup() {
     story(async |world| {
         let group = group_with_admin(world).await;
@@ -67,6 +70,7 @@ fn a_recovered_device_learns_of_a_removal_since_its_backup() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn it_also_does_if_its_relay_has_no_member_left() {
     story(async |world| {
         let group = group_with_admin(world).await;
@@ -86,6 +90,7 @@ async fn back_up_before_a_move(world: &mut World) -> RoomId {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_recovered_device_learns_of_a_removal_from_a_successor() {
     story(async |world| {
         let group = back_up_before_a_move(world).await;
@@ -95,6 +100,7 @@ fn a_recovered_device_learns_of_a_removal_from_a_successor() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_recovered_device_learns_that_its_user_has_left_a_successor() {
     story(async |world| {
         let group = back_up_before_a_move(world).await;
@@ -104,6 +110,7 @@ fn a_recovered_device_learns_that_its_user_has_left_a_successor() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_recovered_member_waits_while_the_others_are_offline() {
     story(async |world| {
         let group = back_up_before_a_move(world).await;
@@ -137,6 +144,7 @@ async fn recover_without_having_followed(world: &mut World) -> RoomId {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_recovered_device_that_has_declined_a_move_can_follow_and_leave() {
     story(async |world| {
         let group = recover_without_having_followed(world).await;
@@ -157,6 +165,7 @@ fn a_recovered_device_that_has_declined_a_move_can_follow_and_leave() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_group_that_waits_does_not_prevent_the_deletion_of_the_account() {
     story(async |world| {
         let group = recover_without_having_followed(world).await;
@@ -174,6 +183,7 @@ fn a_group_that_waits_does_not_prevent_the_deletion_of_the_account() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_backup_does_not_vouch_for_a_successor_that_the_account_has_not_entered() {
     story(async |world| {
         let group = recover_without_having_followed(world).await;
@@ -221,16 +231,19 @@ async fn read_up_to_the_removal(world: &mut World, movers: &[&str]) {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_member_who_is_removed_after_a_missed_move_is_not_invited() {
     story(async |world| read_up_to_the_removal(world, &["adam"]).await);
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_member_who_is_removed_after_two_missed_moves_is_not_invited() {
     story(async |world| read_up_to_the_removal(world, &["adam", "olga"]).await);
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_member_misses_a_move_a_removal_and_an_addition() {
     story(async |world| {
         let (group, chat) = miss_a_move_and_a_removal(world, &["adam"]).await;
@@ -270,6 +283,7 @@ async fn write_as_a_newcomer(world: &mut World) -> (RoomId, Conversation) {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_newcomers_message_reaches_those_who_arrive_with_a_second_move() {
     story(async |world| {
         let (group, chat) = write_as_a_newcomer(world).await;
@@ -282,6 +296,7 @@ fn a_newcomers_message_reaches_those_who_arrive_with_a_second_move() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn the_founder_brings_a_newcomer_along_after_the_followers_have_moved_on() {
     story(async |world| {
         let (group, _) = write_as_a_newcomer(world).await;
@@ -293,6 +308,7 @@ fn the_founder_brings_a_newcomer_along_after_the_followers_have_moved_on() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn receipts_count_the_members_who_have_not_arrived() {
     story(async |world| {
         let chat = Conversation::Room(move_in_an_outage(world).await);
@@ -305,6 +321,7 @@ fn receipts_count_the_members_who_have_not_arrived() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn the_followers_reach_an_owner_who_has_missed_two_moves() {
     story(async |world| {
         let group = move_in_an_outage(world).await;
@@ -318,6 +335,7 @@ fn the_followers_reach_an_owner_who_has_missed_two_moves() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_member_whom_a_newcomer_lets_in_keeps_the_groups_name() {
     story(async |world| {
         let group = group_with_admin(world).await;
@@ -353,6 +371,7 @@ fn a_member_whom_a_newcomer_lets_in_keeps_the_groups_name() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_removed_movers_invitation_does_not_block_a_later_addition() {
     story(async |world| {
         let group = group_with_admin(world).await;
@@ -373,6 +392,7 @@ fn a_removed_movers_invitation_does_not_block_a_later_addition() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_removal_counts_although_the_device_first_enters_a_room_that_has_lost() {
     story(async |world| {
         let group = group_with_admin(world).await;
@@ -392,6 +412,7 @@ fn a_removal_counts_although_the_device_first_enters_a_room_that_has_lost() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_deletion_from_before_the_readers_removal_counts() {
     story(async |world| {
         let group = group_with_admin(world).await;
@@ -415,6 +436,7 @@ fn a_deletion_from_before_the_readers_removal_counts() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_recovered_device_enters_the_successor_to_which_its_user_was_added_again() {
     story(async |world| {
         let group = group_with_admin(world).await;
@@ -439,6 +461,7 @@ fn a_recovered_device_enters_the_successor_to_which_its_user_was_added_again() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_device_that_moves_the_account_learns_of_a_removal_since_its_backup() {
     story(async |world| {
         let group = group_with_admin(world).await;
@@ -458,6 +481,7 @@ fn a_device_that_moves_the_account_learns_of_a_removal_since_its_backup() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn an_admin_deletes_nothing_from_the_history_of_a_former_member() {
     story(async |world| {
         let group = group_with_admin(world).await;

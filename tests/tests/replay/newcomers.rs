@@ -56,21 +56,25 @@ async fn a_newcomer_is_added_twice(world: &mut World, movers: &str, adders: [&st
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_newcomer_to_a_losing_successor_and_then_to_the_winner_has_one_chat() {
     story(async |world| a_newcomer_is_added_twice(world, "olga adam", ["adam", "olga"]).await);
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_newcomer_to_a_winning_successor_and_then_to_the_loser_has_one_chat() {
     story(async |world| a_newcomer_is_added_twice(world, "olga adam", ["olga", "adam"]).await);
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_newcomer_to_a_successor_and_then_to_the_former_room_has_one_chat() {
     story(async |world| a_newcomer_is_added_twice(world, "adam", ["adam", "olga"]).await);
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_newcomer_who_accepts_the_invitation_to_the_loser_after_the_partition_has_one_chat() {
     story(async |world| {
         let group = split(world, "olga adam").await;
@@ -86,6 +90,7 @@ fn a_newcomer_who_accepts_the_invitation_to_the_loser_after_the_partition_has_on
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn all_devices_of_a_newcomer_have_one_chat() {
     story(async |world| {
         let group = split(world, "olga adam").await;
@@ -102,6 +107,7 @@ fn all_devices_of_a_newcomer_have_one_chat() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn the_merged_chat_has_the_reactions_and_drafts_of_both_and_open_lists_are_told() {
     story(async |world| {
         let group = split(world, "olga adam").await;
@@ -129,6 +135,7 @@ fn the_merged_chat_has_the_reactions_and_drafts_of_both_and_open_lists_are_told(
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_member_who_arrives_late_gets_what_a_newcomer_has_written() {
     story(async |world| {
         let group = split(world, "olga").await;
@@ -152,6 +159,7 @@ async fn join_through_a_newcomer(world: &mut World, group: &RoomId) {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_member_who_arrives_late_gets_what_somebody_has_written_whom_a_newcomer_has_added() {
     story(async |world| {
         let group = split(world, "olga").await;
@@ -163,6 +171,7 @@ fn a_member_who_arrives_late_gets_what_somebody_has_written_whom_a_newcomer_has_
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn somebody_whom_a_newcomer_and_the_other_side_have_added_has_one_chat() {
     story(async |world| {
         let group = split(world, "olga adam").await;
@@ -178,6 +187,7 @@ fn somebody_whom_a_newcomer_and_the_other_side_have_added_has_one_chat() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn somebody_whose_first_addition_has_waited_for_a_relay_gets_no_earlier_message_of_a_newcomer() {
     story(async |world| {
         world.add_people("olga@a adam@a finn@a gina@b").await;
@@ -198,6 +208,7 @@ fn somebody_whose_first_addition_has_waited_for_a_relay_gets_no_earlier_message_
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_newcomer_to_a_room_that_the_owner_has_skipped_comes_along() {
     story(async |world| {
         world.add_people("olga@a adam@b carl@c finn@c").await;
@@ -225,6 +236,7 @@ fn a_newcomer_to_a_room_that_the_owner_has_skipped_comes_along() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn the_inviter_of_a_newcomer_is_not_said_to_have_moved_the_group() {
     story(async |world| {
         world.add_people("olga@a adam@b finn@b").await;
@@ -268,16 +280,19 @@ async fn nobody_is_named_as_the_mover(world: &mut World, is_admin: bool) {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_newcomer_is_not_taken_for_an_admin_who_has_moved_the_group() {
     story(async |world| nobody_is_named_as_the_mover(world, true).await);
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_newcomer_is_not_taken_for_a_member_who_has_moved_the_group() {
     story(async |world| nobody_is_named_as_the_mover(world, false).await);
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_group_that_was_declined_at_first_gets_its_name() {
     story(async |world| {
         world.add_people("olga@a bob@a finn@b").await;
@@ -293,6 +308,7 @@ fn a_group_that_was_declined_at_first_gets_its_name() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_plain_member_vouches_for_a_loser_that_no_admin_has_entered() {
     story(async |world| {
         world.add_people("olga@a bob@b finn@c").await;
@@ -319,6 +335,7 @@ fn a_plain_member_vouches_for_a_loser_that_no_admin_has_entered() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_newcomer_whose_first_invitation_is_lost_gets_what_was_written_in_the_successor() {
     story(async |world| {
         world.add_people("olga@a bob@a finn@c").await;

@@ -40,6 +40,7 @@ async fn has_not_moved(world: &World, group: RoomId) {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn the_founders_card_does_not_undo_an_addition_that_was_accepted_before_it() {
     story(async |world| {
         let group = strand_cara(world).await;
@@ -50,6 +51,7 @@ fn the_founders_card_does_not_undo_an_addition_that_was_accepted_before_it() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_former_member_whom_a_card_has_told_can_be_added_again() {
     story(async |world| {
         let group = strand_cara(world).await;
@@ -66,6 +68,7 @@ fn a_former_member_whom_a_card_has_told_can_be_added_again() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_former_member_returns_although_no_member_was_invited_to_the_successor() {
     story(async |world| {
         let group = strand_cara(world).await;
@@ -76,6 +79,7 @@ fn a_former_member_returns_although_no_member_was_invited_to_the_successor() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn the_addition_of_a_newcomer_does_not_revive_the_offer() {
     story(async |world| {
         world.add_people("olga@a finn@b dave@c").await;
@@ -118,16 +122,19 @@ async fn follow_after_all(world: &mut World, accepts_late: bool) {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_former_member_goes_back_to_the_successor_if_the_members_follow_it_after_all() {
     story(async |world| follow_after_all(world, false).await);
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_former_member_finds_the_members_in_the_successor_that_a_card_had_closed() {
     story(async |world| follow_after_all(world, true).await);
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_second_device_that_was_offline_returns_too() {
     story(async |world| {
         let group = strand_cara(world).await;
@@ -145,6 +152,7 @@ fn a_second_device_that_was_offline_returns_too() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn an_inviter_whom_the_founder_does_not_know_counts_once_the_card_arrives() {
     story(async |world| {
         let group = strand_cara(world).await;
@@ -181,6 +189,7 @@ async fn add_cara(world: &World, group: RoomId, by: &str) {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_former_member_returns_to_a_successor_of_a_lower_rank_and_the_founder_is_told() {
     story(async |world| {
         let group = outrank_the_members(world).await;
@@ -192,6 +201,7 @@ fn a_former_member_returns_to_a_successor_of_a_lower_rank_and_the_founder_is_tol
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn the_founder_cannot_remove_somebody_who_has_returned() {
     story(async |world| {
         let group = outrank_the_members(world).await;
@@ -202,6 +212,7 @@ fn the_founder_cannot_remove_somebody_who_has_returned() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn somebody_whom_the_founder_has_removed_can_return() {
     story(async |world| {
         let group = strand_with(world, true).await;
@@ -213,6 +224,7 @@ fn somebody_whom_the_founder_has_removed_can_return() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn two_former_members_return_without_another_move() {
     story(async |world| {
         world.add_people("olga@a cara@b eve@b dave@c").await;
@@ -239,6 +251,7 @@ fn two_former_members_return_without_another_move() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn somebody_who_has_returned_to_an_owners_successor_stays_out_after_the_next_removal() {
     story(async |world| {
         world.add_people("olga@a cara@b dave@c").await;
@@ -261,6 +274,7 @@ fn somebody_who_has_returned_to_an_owners_successor_stays_out_after_the_next_rem
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_device_that_a_plain_member_brings_into_the_successor_gets_the_new_name() {
     story(async |world| {
         world.add_people("olga@a bob@b").await;
@@ -285,6 +299,7 @@ fn a_device_that_a_plain_member_brings_into_the_successor_gets_the_new_name() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn somebody_who_accepts_their_addition_after_a_move_follows_without_a_second_question() {
     story(async |world| {
         world.add_people("olga@a bob@b eve@c").await;

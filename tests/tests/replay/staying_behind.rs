@@ -31,6 +31,7 @@ async fn warnings(world: &World, group: RoomId, reader: &str, about: &str) -> us
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn both_sides_see_a_dispute_between_owners_and_nothing_is_lost_when_one_side_follows() {
     story(async |world| {
         let group = dispute(world).await;
@@ -52,6 +53,7 @@ fn both_sides_see_a_dispute_between_owners_and_nothing_is_lost_when_one_side_fol
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_founder_whom_the_other_side_has_removed_sees_the_dispute() {
     story(async |world| {
         let group = dispute(world).await;
@@ -63,6 +65,7 @@ fn a_founder_whom_the_other_side_has_removed_sees_the_dispute() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn the_members_see_who_has_declined_a_move() {
     story(async |world| {
         let group = group(world).await;
@@ -78,6 +81,7 @@ fn the_members_see_who_has_declined_a_move() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_removed_person_who_writes_in_a_losing_successor_without_admins_is_told_by_its_founder() {
     story(async |world| {
         world.add_people("olga@a adam@b bob@b dave@c").await;
@@ -102,6 +106,7 @@ fn a_removed_person_who_writes_in_a_losing_successor_without_admins_is_told_by_i
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn the_members_see_who_leaves_an_offer_unanswered_even_after_an_absence() {
     story(async |world| {
         let group = group(world).await;
@@ -117,6 +122,7 @@ fn the_members_see_who_leaves_an_offer_unanswered_even_after_an_absence() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn the_members_see_who_stays_in_a_room_that_has_lost_commits() {
     story(async |world| {
         world.add_people("ada@a ben@a cy@a").await;
@@ -131,6 +137,7 @@ fn the_members_see_who_stays_in_a_room_that_has_lost_commits() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn nobody_is_missed_if_all_follow_in_time_and_a_late_reader_misses_nobody() {
     story(async |world| {
         let group = group(world).await;
@@ -152,6 +159,7 @@ fn nobody_is_missed_if_all_follow_in_time_and_a_late_reader_misses_nobody() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn the_members_see_who_has_gone_back_from_a_move() {
     story(async |world| {
         let group = group(world).await;
@@ -164,6 +172,7 @@ fn the_members_see_who_has_gone_back_from_a_move() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_late_follower_does_not_miss_a_newcomer_who_has_not_accepted() {
     story(async |world| {
         let group = group(world).await;
@@ -180,6 +189,7 @@ fn a_late_follower_does_not_miss_a_newcomer_who_has_not_accepted() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn removed_people_who_have_only_each_other_in_a_successor_are_told() {
     story(async |world| {
         world.add_people("olga@a cara@b dave@c").await;
@@ -200,6 +210,7 @@ fn removed_people_who_have_only_each_other_in_a_successor_are_told() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn an_admin_who_has_missed_that_two_people_are_back_does_not_close_their_successor() {
     story(async |world| {
         world.add_people("olga@a adam@b cara@c dave@c").await;
@@ -227,6 +238,7 @@ fn an_admin_who_has_missed_that_two_people_are_back_does_not_close_their_success
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_removed_founder_tells_the_removed_person_who_accepts_the_invitation_late() {
     story(async |world| {
         world.add_people("olga@a cara@b dave@c").await;
@@ -253,6 +265,7 @@ fn a_removed_founder_tells_the_removed_person_who_accepts_the_invitation_late() 
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_removed_founder_tells_a_newcomer_and_an_admin_whose_removal_they_have_missed() {
     story(async |world| {
         world.add_people("olga@a cara@b finn@b dave@c").await;
@@ -301,6 +314,7 @@ async fn move_after_a_missed_removal(world: &mut World, group: RoomId) {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_newcomer_who_has_joined_a_removed_founder_is_told_at_once_and_can_join_the_real_group() {
     story(async |world| {
         world.add_people("olga@a finn@b dave@c").await;
@@ -328,6 +342,7 @@ fn a_newcomer_who_has_joined_a_removed_founder_is_told_at_once_and_can_join_the_
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_founders_card_that_arrives_before_the_invitation_is_accepted_still_counts() {
     story(async |world| {
         world.add_people("olga@a finn@b gus@b dave@c").await;
@@ -353,6 +368,7 @@ fn a_founders_card_that_arrives_before_the_invitation_is_accepted_still_counts()
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_removed_founder_withdraws_an_invitation_that_a_restore_has_lost() {
     story(async |world| {
         world.add_people("olga@a finn@b dave@c").await;
@@ -373,6 +389,7 @@ fn a_removed_founder_withdraws_an_invitation_that_a_restore_has_lost() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_founders_card_counts_for_an_invitation_that_was_declined_at_first() {
     story(async |world| {
         world.add_people("olga@a finn@b dave@c").await;
@@ -424,16 +441,19 @@ async fn accept_the_offer_of_a_loser(world: &mut World, is_bob_admin: bool) {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_founder_who_is_removed_from_the_winner_withdraws_the_invitations_to_the_loser() {
     story(async |world| accept_the_offer_of_a_loser(world, false).await);
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_removed_admin_who_enters_the_loser_believes_its_founder() {
     story(async |world| accept_the_offer_of_a_loser(world, true).await);
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_newcomer_who_is_invited_to_the_winner_is_not_told_that_they_are_out() {
     story(async |world| {
         world.add_people("olga@a finn@b dave@c").await;
@@ -462,6 +482,7 @@ fn a_newcomer_who_is_invited_to_the_winner_is_not_told_that_they_are_out() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_founder_also_tells_somebody_whom_a_newcomer_has_invited() {
     story(async |world| {
         world.add_people("olga@a finn@b gus@b dave@c").await;
@@ -517,16 +538,19 @@ async fn follow_after_declining(world: &mut World, days: u64) {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_member_who_has_declined_a_move_follows_after_all() {
     story(async |world| follow_after_declining(world, 1).await);
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_member_who_has_declined_a_move_follows_after_100_days() {
     story(async |world| follow_after_declining(world, 100).await);
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_member_follows_a_declined_move_whose_founder_was_removed_since() {
     story(async |world| {
         let group = group(world).await;
@@ -553,6 +577,7 @@ fn a_member_follows_a_declined_move_whose_founder_was_removed_since() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_member_who_follows_the_losing_one_of_two_declined_moves_can_still_follow_the_winner() {
     story(async |world| {
         world.add_people("olga@a adam@b bob@b dave@c").await;
@@ -581,6 +606,7 @@ fn a_member_who_follows_the_losing_one_of_two_declined_moves_can_still_follow_th
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_device_that_was_offline_while_another_one_declined_a_move_can_follow_it() {
     story(async |world| {
         let group = group(world).await;
@@ -602,6 +628,7 @@ fn a_device_that_was_offline_while_another_one_declined_a_move_can_follow_it() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn following_a_declined_move_accepts_no_other_request_of_the_mover() {
     story(async |world| {
         let group = group(world).await;

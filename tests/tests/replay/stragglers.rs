@@ -6,6 +6,7 @@ use posthouse_spec::RoomId;
 use crate::bed::{World, story};
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn an_offer_ends_with_the_removal_of_its_founder() {
     story(async |world| {
         world.add_people("olga@a bob@b dave@c").await;
@@ -22,6 +23,7 @@ fn an_offer_ends_with_the_removal_of_its_founder() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn an_owner_comes_along_whose_invitation_has_stayed_at_their_former_relay() {
     story(async |world| {
         world.add_people("olga@a adam@b dave@c").await;
@@ -40,6 +42,7 @@ fn an_owner_comes_along_whose_invitation_has_stayed_at_their_former_relay() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_member_who_reaches_a_successor_late_and_with_a_new_device_gets_what_was_written_meanwhile() {
     story(async |world| {
         world.add_people("olga@a bob@b dave@c").await;
@@ -59,6 +62,7 @@ fn a_member_who_reaches_a_successor_late_and_with_a_new_device_gets_what_was_wri
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn an_admin_who_has_missed_a_leave_and_a_new_invitation_keeps_that_invitation() {
     story(async |world| {
         world.add_people("olga@a adam@b bob@c fred@d").await;
@@ -109,18 +113,21 @@ async fn a_missed_newcomer_comes_along(world: &mut World, is_banned: bool, misse
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_move_while_offline_keeps_a_member_whom_a_new_admin_has_added() {
     let missed = [["olga", "admin", "bob"], ["bob", "add", "eve"]];
     story(async |world| a_missed_newcomer_comes_along(world, false, missed).await);
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_move_while_offline_keeps_a_member_whose_ban_has_ended() {
     let missed = [["olga", "unban", "eve"], ["olga", "add", "eve"]];
     story(async |world| a_missed_newcomer_comes_along(world, true, missed).await);
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn the_ban_of_a_founder_outweighs_an_addition_that_they_have_missed() {
     story(async |world| {
         world.add_people("olga@a adam@b eve@a").await;
@@ -141,6 +148,7 @@ fn the_ban_of_a_founder_outweighs_an_addition_that_they_have_missed() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn somebody_who_came_and_went_unseen_gets_nothing_from_before_their_return() {
     story(async |world| {
         world.add_people("olga@a adam@b eve@c").await;
@@ -162,6 +170,7 @@ fn somebody_who_came_and_went_unseen_gets_nothing_from_before_their_return() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_ban_in_a_successor_that_has_no_other_member_yet_outweighs_a_later_addition() {
     story(async |world| {
         world.add_people("olga@a adam@b eve@a").await;
@@ -215,16 +224,19 @@ async fn an_owner_outbids_an_offer(world: &mut World, late: &str) {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn an_owner_brings_back_a_member_whose_offer_came_before_a_weaker_successor() {
     story(async |world| an_owner_outbids_an_offer(world, "b").await);
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn an_owner_brings_back_a_member_whose_offer_came_after_a_weaker_successor() {
     story(async |world| an_owner_outbids_an_offer(world, "c").await);
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn an_awaited_member_whose_relay_was_never_reached_gets_nothing_from_after_their_removal() {
     story(async |world| {
         world.add_people("olga@a adam@b eve@c").await;
@@ -263,6 +275,7 @@ async fn arrive_late(world: &mut World) -> RoomId {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_newcomer_does_not_see_a_late_arrival_as_an_addition() {
     story(async |world| {
         let group = arrive_late(world).await;
@@ -273,6 +286,7 @@ fn a_newcomer_does_not_see_a_late_arrival_as_an_addition() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_member_who_was_offline_sees_one_line_about_a_late_arrival_who_was_removed() {
     story(async |world| {
         let group = arrive_late(world).await;
@@ -287,6 +301,7 @@ fn a_member_who_was_offline_sees_one_line_about_a_late_arrival_who_was_removed()
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_leave_in_a_successor_that_loses_counts_in_the_winner() {
     story(async |world| {
         world.add_people("olga@a bob@a dave@c").await;
@@ -302,6 +317,7 @@ fn a_leave_in_a_successor_that_loses_counts_in_the_winner() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_late_member_follows_an_owner_whose_promotion_they_have_missed() {
     story(async |world| {
         world.add_people("olga@a bob@b adam@b").await;
