@@ -3297,6 +3297,10 @@ export type ChatNotice =
       /** Number of the others. */
       others: number;
     }
+  /** Messages that were sent to an earlier device of this account cannot be sent to this one, as after a recovery. */
+  | {
+      notice: 'earlier-messages-lost';
+    }
   /** A notice of a newer version. */
   | {
       notice: 'unknown';

@@ -233,6 +233,8 @@ pub enum ChatNotice {
         /// Number of the others.
         others: u64,
     },
+    /// Messages that were sent to an earlier device of this account cannot be sent to this one, as after a recovery.
+    EarlierMessagesLost,
     /// A notice of a newer version.
     #[serde(other)]
     Unknown,
@@ -279,6 +281,7 @@ impl ChatNotice {
             | Self::AddressTwice { .. }
             | Self::NotArrived { .. }
             | Self::HubChanged { .. }
+            | Self::EarlierMessagesLost
             | Self::Ownerless
             | Self::Unknown => None,
         }
@@ -335,6 +338,9 @@ impl ChatNotice {
             }
             Self::Unavailable { count, .. } => {
                 format!("{count} messages from {who} did not arrive, and are no longer available")
+            }
+            Self::EarlierMessagesLost => {
+                "some messages from before this device was set up could not be sent to it again".to_owned()
             }
             Self::Ownerless => {
                 "this group has no owner left; a member can take it over by moving it".to_owned()

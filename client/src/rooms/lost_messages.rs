@@ -25,7 +25,7 @@ use crate::vault::account::records;
 use crate::vault::delivery::sent_counts::{Marker, MeantFor};
 use crate::vault::delivery::{missing, sent_ciphertexts, sent_counts, slot_state};
 use crate::vault::messages::unattributed::Unattributed;
-use crate::vault::messages::{deferred, order};
+use crate::vault::messages::{deferred, message, order, system_messages};
 use crate::vault::people::contacts::Relationship;
 use crate::vault::people::{contacts, requests, wanted_chains};
 use crate::vault::rooms::movers::Mover;
@@ -265,12 +265,14 @@ pub(super) async fn answer(
             undelivered::after_answer(tx, room, request, standing, &omitted).await?;
             let lost =
                 Some(omitted.iter().filter(|it| it.meant_for == MeantFor::AskingDevice).count() as u64);
+            let for_earlier = omitted.iter().filter(|it| it.meant_for == MeantFor::EarlierDevice);
+            let lost_earlier = for_earlier.rev().find_map(|it| it.text);
             (rest.first, left) = (gap.last + 1, left - 1);
             let body = BodyHash::new(rand::random());
             let sealed =
                 resent.and_then(|resent| undecrypted::seal(&key, &room.room, &body, &resent.to_cbor()));
-            let again =
-                MimiContent::again(rand::random(), &Again { device, body, sealed, gap: Some(gap), lost });
+            let again = Again { device, body, sealed, gap: Some(gap), lost, lost_earlier };
+            let again = MimiContent::again(rand::random(), &again);
             let local = tx.queue_control(&room.room, &again.to_cbor()).await?;
             sent_ciphertexts::set_resent(tx.vault.db()?, &device, &body, local, tx.now).await?;
         }
@@ -339,9 +341,29 @@ pub(super) async fn take_answer(
         room_events::put_notice(tx, &answer.room, ChatNotice::Unavailable { account: answer.account, count })
             .await?;
     }
+    // A backup or another device may have brought them.
+    if let Some(last) = again.lost_earlier.filter(|_| open > count)
+        && !message::has_id(tx.vault.db()?, &answer.account, &last).await?
+    {
+        show_earlier_loss(tx, &answer.room).await?;
+    }
     missing::close(tx.vault.db()?, gap).await?;
     slot_state::want(tx.vault.db()?, &answer.room, SlotKind::Receipts).await?;
     Ok(late)
+}
+
+/// Says that messages for an earlier device are lost. A chat gets one line for all authors, because after a recovery without a backup
+/// that is true of nearly all of them.
+async fn show_earlier_loss(tx: &mut ClientTx<'_>, id: &RoomId) -> Result<(), ClientError> {
+    let (notice, added) = (ChatNotice::EarlierMessagesLost, time_of_enrolment(tx).unwrap_or_default());
+    let since = tx.local_time(added);
+    if let Some(room) = room::by_id(tx.vault.db()?, id).await?
+        && room.kind != RoomKind::Own
+        && !system_messages::has_notice(tx.vault.db()?, &room.chat, &notice, since).await?
+    {
+        room_events::put_notice(tx, id, notice).await?;
+    }
+    Ok(())
 }
 
 #[cfg(test)]

@@ -122,7 +122,7 @@ async fn resend(tx: &mut ClientTx<'_>, message: &Unattributed, unread: &Unread) 
         let inner = content.and_then(|content| seal(&key, &room, body, &content));
         let again = MimiContent::again(
             rand::random(),
-            &Again { device, body: *body, sealed: inner, gap: None, lost: None },
+            &Again { device, body: *body, sealed: inner, gap: None, lost: None, lost_earlier: None },
         );
         let local = tx.queue_control(&room, &again.to_cbor()).await?;
         sent_ciphertexts::set_resent(tx.vault.db()?, &device, body, local, now).await?;

@@ -67,7 +67,7 @@ pub(super) async fn after_answer(
 ) -> Result<(), ClientError> {
     let (own, asker) = (tx.owner.account.id(), &request.account);
     let has_receipts = receipts::are_exchanged(tx.vault.db()?, room).await?;
-    for &Omitted { local, meant_for, is_withheld } in omitted {
+    for &Omitted { local, meant_for, is_withheld, .. } in omitted {
         let (db, is_lost) = (tx.vault.db()?, meant_for == MeantFor::AskingDevice);
         // Without receipts, all old messages would seem undelivered after each recovery.
         let needs_receipts = meant_for == MeantFor::EarlierDevice && !is_withheld;

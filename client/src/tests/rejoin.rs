@@ -105,6 +105,7 @@ async fn an_answer_in_place_of_another_member_does_not_silence_them() {
         sealed: Some(Octets::new(inner).expect("short")),
         gap: None,
         lost: None,
+        lost_earlier: None,
     };
     let forged = carol.seals_anyway(&room, &MimiContent::again([2; 16], &again)).await;
     bob.gets(&[hub.world().message(&forged)]).await;

@@ -672,6 +672,8 @@ export default {
   'notice.readmit.admin.you': 'Sie haben festgelegt: Wer umzieht, muss von einem Admin wieder eingelassen werden',
   'notice.readmit.anyone': '{who} hat festgelegt: Wer umzieht, bleibt in der Gruppe',
   'notice.readmit.anyone.you': 'Sie haben festgelegt: Wer umzieht, bleibt in der Gruppe',
+  'notice.earlier-messages-lost':
+    'Einige Nachrichten aus der Zeit vor der Einrichtung dieses Geräts konnten nicht erneut gesendet werden.',
   'notice.left-out': '{who} hat erst später von Ihrem Beitritt erfahren. Die Nachrichten bis dahin fehlen Ihnen.',
   'notice.written-without':
     'Ihre früheren Nachrichten gingen nicht an {who}, weil dieses Gerät noch nichts vom Beitritt wusste.',
@@ -793,7 +795,7 @@ export default {
   'receipts.off': 'In diesem Chat gibt es keine Lesebestätigungen.',
   'recover': 'Konto wiederherstellen',
   'recover.about':
-    'Die 24 Wörter bringen Ihr Konto auf dieses Gerät. Ihr Verlauf kommt aus einer Sicherung oder von einem anderen Gerät.',
+    'Die 24 Wörter bringen Ihr Konto auf dieses Gerät. Ihr Verlauf und Ihre Einstellungen zur Privatsphäre kommen nur aus einer Sicherung oder von einem anderen Gerät.',
   'recover.backup': 'Sicherung',
   'recover.backup.optional': 'Sicherung, falls Sie eine haben',
   'recover.damaged': 'Die Sicherung ist bei den Dateien beschädigt. Eine andere Kopie enthält vielleicht mehr.',

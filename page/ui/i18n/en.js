@@ -644,6 +644,7 @@ export default {
   'notice.readmit.admin.you': 'You decided that members who move need an admin to come back',
   'notice.readmit.anyone': '{who} decided that members who move stay in the group',
   'notice.readmit.anyone.you': 'You decided that members who move stay in the group',
+  'notice.earlier-messages-lost': 'Some messages from before this device was set up could not be sent to it again.',
   'notice.left-out': '{who} learned late that you had joined, so you did not get their earlier messages',
   'notice.written-without':
     '{who} did not get your earlier messages, because this device did not know of their addition yet',
@@ -764,7 +765,7 @@ export default {
   'receipts.off': 'There are no receipts in this chat.',
   'recover': 'Recover my account',
   'recover.about':
-    'The 24 words bring your account to this device. Your history comes from a backup or from another device.',
+    'The 24 words bring your account to this device. Your history and your privacy settings come only from a backup or from another device.',
   'recover.backup': 'Backup',
   'recover.backup.optional': 'Backup, if you have one',
   'recover.damaged': 'The backup is damaged among its files. Another copy of it may have more.',

@@ -110,7 +110,8 @@ export function noticeText(notice, shown, ownAccount) {
     case 'unavailable':
       return t(`notice.unavailable${you}`, {who, n: notice.count});
     case 'ownerless':
-      return t('notice.ownerless');
+    case 'earlier-messages-lost':
+      return t(`notice.${notice.notice}`);
     case 'withheld':
       return t(`notice.withheld${you}`, {who, relay: notice.relay});
     case 'forked':

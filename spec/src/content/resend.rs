@@ -8,7 +8,7 @@ use super::{BannedHome, ChainNews, Gap, LeftOut, MimiContent, Newest, Readmissio
 use crate::cbor::{Cbor as _, List, Malformed, Octets};
 use crate::directory::{TeamChoice, TeamRule};
 use crate::ids::Epoch;
-use crate::ids::{AccountId, BlobName, BodyHash, DeviceId, RoomId};
+use crate::ids::{AccountId, BlobName, BodyHash, DeviceId, MessageId, RoomId};
 use crate::labels::AGAIN_SEAL;
 use crate::limits::{MAX_BODY, MAX_FILES, MAX_LEAVES, MAX_MEMBERSHIPS, MAX_UNREAD};
 use crate::record;
@@ -84,6 +84,8 @@ record! {
         -1 => gap: Option<Gap>,
         /// The number of messages in `gap` that were meant for the device, and cannot be sent again.
         -2 => lost: Option<u64>,
+        /// The last text in `gap` that was meant for an earlier device of the account, and cannot be sent again.
+        -3 => lost_earlier: Option<MessageId>,
     }
 }
 

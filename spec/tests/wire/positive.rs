@@ -454,6 +454,14 @@ fn moving(set: &mut VectorSet) {
     );
     let lost = Again { gap: Some(gap.clone()), lost: Some(2), ..again(false) };
     set.put("again/lost", "again", "the answer for a gap that cannot be filled", lost.to_cbor());
+    let earlier =
+        Again { gap: Some(gap.clone()), lost_earlier: Some(MessageId::new(fill(0x01))), ..again(false) };
+    set.put(
+        "again/lost-earlier",
+        "again",
+        "the answer for a gap from the time of an earlier device",
+        earlier.to_cbor(),
+    );
     let news = ChainNews { account: alice(), events: chain() };
     set.one("chain-news", "a whole chain", &news);
     let rule = Readmission { version: 2, by_admin: true };

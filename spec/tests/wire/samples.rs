@@ -383,7 +383,14 @@ pub(crate) fn missing_file() -> Unread {
 
 pub(crate) fn again(kept: bool) -> Again {
     let body = BodyHash::new(fill(0xa0));
-    Again { device: phone(), body, sealed: kept.then(|| octets(b"sealed content")), gap: None, lost: None }
+    Again {
+        device: phone(),
+        body,
+        sealed: kept.then(|| octets(b"sealed content")),
+        gap: None,
+        lost: None,
+        lost_earlier: None,
+    }
 }
 
 pub(crate) fn own_records() -> [OwnRecord; 2] {

@@ -1,6 +1,6 @@
 //! Messages that were sent to a device after its user had lost it.
 
-use posthouse_client::{Conversation, FileToSend, OldDevices, Treatment};
+use posthouse_client::{Conversation, FileToSend, OldDevices, PrivacyChange, Treatment};
 use posthouse_spec::RoomId;
 
 use crate::bed::{World, story};
@@ -25,12 +25,18 @@ async fn gets_both(world: &World, name: &str, group: RoomId) {
     world.gets(name, &Conversation::Room(group), "for all").await;
 }
 
+/// Counts the lines which say that messages for an earlier device are lost.
+async fn count_losses(world: &World, chat: &Conversation) -> usize {
+    world["phone"].count_lines(chat, "from before this device was set up").await
+}
+
 #[test]
 fn a_device_from_a_backup_gets_them_although_nobody_writes_again() {
     story(async |world| {
         let group = write_to_a_lost_device(world).await;
         world.recover_from_backup("phone", "bob", OldDevices::Revoke).await;
         gets_both(world, "phone", group).await;
+        assert_eq!(count_losses(world, &Conversation::Room(group)).await, 0);
     });
 }
 
@@ -70,6 +76,7 @@ fn it_gets_nothing_from_before_the_membership() {
         world.joins("phone", &group).await;
         world.gets("phone", &chat, "with Bob").await;
         world.never_gets("phone", "before Bob").await;
+        assert_eq!(count_losses(world, &chat).await, 0);
     });
 }
 
@@ -171,6 +178,48 @@ fn a_later_receipt_does_not_cover_them_if_their_author_answers_too_late() {
     });
 }
 
+/// Nobody sends receipts, and the two authors answer too late.
+async fn lose_messages_without_receipts(world: &mut World, has_backup: bool) {
+    world.add_people("olga@a cara@a bob@b").await;
+    let no_receipts = PrivacyChange { receipts: Some(false), ..PrivacyChange::default() };
+    for name in ["olga", "cara", "bob"] {
+        world[name].client.set_privacy(None, &no_receipts).await.expect("the vault works");
+    }
+    world.introduce("olga", "bob").await;
+    let group = world.group("olga", "cara bob").await;
+    world.back_up("bob").await;
+    world.offline("bob").await;
+    world.say("olga", &world.with("bob").await, "for Bob").await;
+    for author in ["olga", "cara"] {
+        world.say(author, &Conversation::Room(group), &format!("from {author}")).await;
+        world.offline(author).await;
+    }
+    if has_backup {
+        world.recover_from_backup("phone", "bob", OldDevices::Revoke).await;
+    } else {
+        world.recover("phone", "bob", OldDevices::Revoke).await;
+    }
+    world.pass_days(32).await;
+    for author in ["olga", "cara"] {
+        world.online(author).await;
+    }
+    world.joins("phone", &group).await;
+    world.wait(300).await;
+    for chat in [Conversation::Room(group), world.with("olga").await] {
+        assert_eq!(count_losses(world, &chat).await, 1, "{chat:?}");
+    }
+}
+
+#[test]
+fn a_device_from_a_backup_sees_a_loss_without_receipts() {
+    story(async |world| lose_messages_without_receipts(world, true).await);
+}
+
+#[test]
+fn a_device_without_a_backup_sees_it_too() {
+    story(async |world| lose_messages_without_receipts(world, false).await);
+}
+
 #[test]
 fn the_new_device_is_let_in_although_a_restore_has_lost_the_news_of_it() {
     story(async |world| {
@@ -220,6 +269,7 @@ async fn withhold_a_file(world: &mut World, group: RoomId) {
     world.never_gets("phone", "the door code").await;
     let sent = world["olga"].find(&chat, "the door code").await.expect("her message");
     assert_eq!(sent.reason.as_deref(), Some("no receipt from bob@b.localhost"));
+    assert_eq!(count_losses(world, &chat).await, 1);
 }
 
 #[test]
@@ -254,5 +304,23 @@ fn a_chat_that_the_kept_device_has_cleared_does_not_stay_filled() {
         world.wait(60).await;
         world.online("bob").await;
         world.until("it is cleared", async || !world["phone"].has_anywhere("for all").await).await;
+    });
+}
+
+#[test]
+fn a_device_whose_backup_has_the_old_messages_sees_no_loss() {
+    story(async |world| {
+        let group = write_to_a_lost_device(world).await;
+        world.online("bob").await;
+        gets_both(world, "bob", group).await;
+        world.pass_days(32).await;
+        world.back_up("bob").await;
+        world.offline("bob").await;
+        world.recover_from_backup("phone", "bob", OldDevices::Revoke).await;
+        world.all_hear_each_other("olga phone", &group).await;
+        world.wait(120).await;
+        for chat in [Conversation::Room(group), world.with("olga").await] {
+            assert_eq!(count_losses(world, &chat).await, 0, "{chat:?}");
+        }
     });
 }

@@ -53,7 +53,8 @@ pub(super) fn recovered(enrolled: &Enrolled, style: Style) -> String {
     };
     format!(
         "{} is recovered on this device.{gone}\nThe rooms take it in when another device of the account, or somebody else in them, is \
-         connected: see `posthouse rooms`.{before}",
+         connected: see `posthouse rooms`.{before}\nPrivacy settings come only from a backup or another device: check `posthouse privacy` \
+         before you read your chats.",
         style.bold(&enrolled.alias.to_string())
     )
 }

@@ -9,7 +9,7 @@ use posthouse_spec::limits::{MAX_UNREAD, RETENTION_MS};
 use posthouse_spec::{DeviceId, Epoch, MessageId, Millis, RoomId};
 
 use crate::error::VaultError;
-use crate::vault::db::columns::{id, int, number};
+use crate::vault::db::columns::{id, int, number, optional_id};
 use crate::vault::db::sql::{self, SqliteConnection, SqliteRow};
 
 /// Time for which a loss can be found, milliseconds: a year. The messages themselves are repeated only within the retention.
@@ -199,6 +199,8 @@ pub(crate) async fn contents(
 /// A message in a gap that is not sent again.
 pub(crate) struct Omitted {
     pub(crate) local: u64,
+    /// Its id, if it is a text that the history still shows.
+    pub(crate) text: Option<MessageId>,
     pub(crate) meant_for: MeantFor,
     /// Whether it has a file to be seen once, and would otherwise be sent again.
     pub(crate) is_withheld: bool,
@@ -222,13 +224,14 @@ pub(crate) async fn omitted(
     now: Millis,
 ) -> Result<Vec<Omitted>, VaultError> {
     let rows = sql::query(concat!(
-        "SELECT s.local, s.seq, s.seq > ?4 AND s.sealed >= ?5 AND m.content IS NOT NULL AS is_withheld
+        "SELECT s.local, s.seq, iif(m.kind = 'text' AND m.content IS NOT NULL, s.id, NULL) AS text,
+             s.seq > ?4 AND s.sealed >= ?5 AND m.content IS NOT NULL AS is_withheld
          FROM sent_counts s LEFT JOIN messages m ON m.local = s.local
          WHERE s.room = ?1 AND s.count BETWEEN ?2 AND ?3
              AND (s.seq <= ?4 AND s.local > ?6 OR s.seq > ?4 AND (s.sealed < ?5 OR m.content IS NULL OR ",
         may_be_opened!(),
         ")) AND (m.local IS NULL OR (m.content IS NOT NULL OR m.deleted = 0) AND (m.state <> 'failed' OR m.number IS NOT NULL))
-             AND NOT EXISTS (SELECT 1 FROM sent_counts later WHERE later.local = s.local AND later.seq > s.seq)",
+             AND NOT EXISTS (SELECT 1 FROM sent_counts later WHERE later.local = s.local AND later.seq > s.seq) ORDER BY s.count",
     ));
     let rows = rows.bind(gap.room.as_bytes().as_slice()).bind(int(gap.first)).bind(int(gap.last));
     let rows = rows
@@ -242,7 +245,12 @@ pub(crate) async fn omitted(
             seq if seq <= asker.device => MeantFor::EarlierDevice,
             _ => MeantFor::AskingDevice,
         };
-        Ok(Omitted { local: number(row, "local")?, meant_for, is_withheld: number(row, "is_withheld")? == 1 })
+        Ok(Omitted {
+            local: number(row, "local")?,
+            text: optional_id(row, "text", MessageId::from_slice)?,
+            meant_for,
+            is_withheld: number(row, "is_withheld")? == 1,
+        })
     };
     rows.fetch_all(db).await?.iter().map(read).collect()
 }
