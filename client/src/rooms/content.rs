@@ -22,9 +22,10 @@ use crate::model::body::MessageBody;
 use crate::model::message::MessageState;
 use crate::model::room_summary::RoomState;
 use crate::vault::account::records;
+use crate::vault::messages::early_read_marks::ReadMark;
 use crate::vault::messages::message::Incoming;
 use crate::vault::messages::unattributed::Unattributed;
-use crate::vault::messages::{message, unattributed};
+use crate::vault::messages::{early_read_marks, message, unattributed};
 use crate::vault::people::contacts::Relationship;
 use crate::vault::people::suspensions;
 use crate::vault::people::{contacts, wanted_chains};
@@ -128,11 +129,13 @@ async fn store_or_postpone(
 ) -> Result<(), ClientError> {
     if room.is_group()
         && let Some(content) = content
-        && (postponed::is_deletion(&content)
+        && (postponed::has_count(&content)
             || postponed::is_setting(&content)
+            || content.as_leave().is_some()
             || room.is_current() && postponed::is_removal_of(&content, &tx.owner.account.id()))
+        && postponed::since(tx.vault.db()?, &room.room).await?.is_some_and(|since| since <= message.received)
         && room::by_id(tx.vault.db()?, &room.current).await?.is_some_and(|current| !current.is_over())
-        && postponed::is_judging(tx.vault.db()?, &room.room).await?
+        && (room.is_current() || former_rooms::is_by_member(tx, room, message).await?)
         && unattributed::count(tx.vault.db()?, &room.room).await? < MAX_POSTPONED
     {
         // The author's next message would otherwise show a gap.
@@ -147,10 +150,10 @@ async fn store_or_postpone(
 
 /// Processes the [`postponed`] messages that need not wait any longer.
 pub(crate) async fn resume(tx: &mut ClientTx<'_>) -> Result<(), ClientError> {
-    for id in postponed::due(tx.vault.db()?).await? {
-        for message in unattributed::take_postponed(tx.vault.db()?, &id).await? {
+    for (id, waiting) in postponed::due(tx.vault.db()?).await? {
+        let chat = room::chat_id(tx.vault.db()?, &id).await?;
+        for message in unattributed::take_postponed(tx.vault.db()?, &id, waiting).await? {
             let (db, own) = (tx.vault.db()?, tx.owner.account.id());
-            let chat = room::chat_id(db, &id).await?;
             let entered = memberships::of(db, &chat, &own).await?.membership.time;
             // The successor that the device has entered meanwhile may know nothing of a later removal.
             let closes = MimiContent::from_cbor(&message.content).is_ok_and(|content| {
@@ -163,6 +166,10 @@ pub(crate) async fn resume(tx: &mut ClientTx<'_>) -> Result<(), ClientError> {
                 Box::pin(store_admitted(tx, &mut room, &message)).await?;
             }
         }
+    }
+    for ReadMark { chat, until, time } in postponed::due_marks(tx.vault.db()?).await? {
+        early_read_marks::remove(tx.vault.db()?, &chat).await?;
+        device_room::mark_read(tx, chat.as_bytes(), until, time).await?;
     }
     Ok(())
 }

@@ -17,7 +17,7 @@ use super::client_tx::ClientTx;
 use super::create::create_local;
 use super::devices::Urgency;
 use super::key_packages::DEFAULT_SUITE;
-use super::{admission, clearing, devices, shared_links, switch, timers, welcome};
+use super::{admission, clearing, devices, postponed, shared_links, switch, timers, welcome};
 use crate::error::{ClientError, VaultError};
 use crate::model::event::Event;
 use crate::model::person::PersonProfile;
@@ -25,9 +25,12 @@ use crate::model::presence::PrivacyChange;
 use crate::vault::account::records::Record;
 use crate::vault::account::{broadcast_lists, device_names, own_profile, privacy, records};
 use crate::vault::delivery::slot_state;
+use crate::vault::messages::early_read_marks::ReadMark;
 use crate::vault::messages::retention::ConversationId;
 use crate::vault::messages::unattributed::Unattributed;
-use crate::vault::messages::{actions, deferred, expiry, message, retention, system_messages};
+use crate::vault::messages::{
+    actions, deferred, early_read_marks, expiry, message, retention, system_messages,
+};
 use crate::vault::people::contacts::Relationship;
 use crate::vault::people::requests::Answer;
 use crate::vault::people::{contacts, person, requests};
@@ -234,8 +237,14 @@ async fn apply(tx: &mut ClientTx<'_>, record: &Record) -> Result<(), ClientError
             }
         }
         "read" => {
-            if let Some(until) = json::<u64>(value) {
-                mark_read(tx, &decode_hex(of), Millis(until), record.time.min(now)).await?;
+            if let Some(until) = json::<u64>(value).map(Millis) {
+                let time = record.time.min(now);
+                mark_read(tx, &decode_hex(of), until, time).await?;
+                if let Ok(chat) = of.parse()
+                    && postponed::since(tx.vault.db()?, &chat).await?.is_some()
+                {
+                    early_read_marks::put(tx.vault.db()?, &ReadMark { chat, until, time }).await?;
+                }
             }
         }
         "refused" => {
@@ -315,7 +324,7 @@ fn json<T: DeserializeOwned>(value: Option<&str>) -> Option<T> {
 
 /// Marks messages up to a time as read, because they were read on another device, `at` the latest.
 /// This starts their timers if that device is of a version that sends no `expiry` records.
-async fn mark_read(
+pub(super) async fn mark_read(
     tx: &mut ClientTx<'_>,
     conversation: &[u8],
     until: Millis,

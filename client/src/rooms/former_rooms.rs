@@ -4,7 +4,7 @@
 use posthouse_spec::cbor::Cbor as _;
 use posthouse_spec::content::MimiContent;
 use posthouse_spec::limits::RETENTION_MS;
-use posthouse_spec::room::{Role, RoomContext};
+use posthouse_spec::room::{MembershipState, Role, RoomContext};
 
 use super::client_tx::ClientTx;
 use super::membership::left_behind;
@@ -16,7 +16,7 @@ use crate::vault::rooms::room::RoomRow;
 use crate::vault::rooms::{changes, contexts, decided_rights, memberships, room};
 
 /// Checks whether a message counts, and tells its author if they were removed. A postponed message counts even if this account's
-/// membership has ended during the wait.
+/// membership has ended during the wait, or its author has left.
 pub(super) async fn admit(
     tx: &mut ClientTx<'_>,
     room: &RoomRow,
@@ -33,22 +33,27 @@ pub(super) async fn admit(
         }
     }
     let db = tx.vault.db()?;
-    let is_by_member = memberships::belongs(db, room, sender).await?
-        || memberships::of(db, &room.chat, sender).await?.has_ended_after(message.received)
-            && (has_count(message)
-                || MimiContent::from_cbor(&message.content).is_ok_and(|it| postponed::is_setting(&it)));
-    let counts = is_by_member
-        && (was_postponed || room::by_id(db, &room.current).await?.is_some_and(|current| !current.is_over()));
-    if !counts && has_count(message) {
+    let has_left = memberships::of(db, &room.chat, sender).await?.membership.state == MembershipState::Left;
+    let is_open = room::by_id(db, &room.current).await?.is_some_and(|current| !current.is_over());
+    let counts =
+        (was_postponed || is_open) && (was_postponed && has_left || is_by_member(tx, room, message).await?);
+    if !counts && MimiContent::from_cbor(&message.content).is_ok_and(|it| postponed::has_count(&it)) {
         left_behind::send_card(tx, room, sender, Some(message.received)).await?;
     }
     Ok(counts)
 }
 
-/// Checks whether a message is a text, an edit, a reaction or a deletion.
-fn has_count(message: &Unattributed) -> bool {
-    MimiContent::from_cbor(&message.content)
-        .is_ok_and(|content| content.extras().is_ok_and(|extras| extras.count.is_some()))
+/// Checks whether the author of a message belongs to the group, or did when a text or a setting arrived.
+pub(super) async fn is_by_member(
+    tx: &mut ClientTx<'_>,
+    room: &RoomRow,
+    message: &Unattributed,
+) -> Result<bool, ClientError> {
+    let (db, sender) = (tx.vault.db()?, &message.account);
+    Ok(memberships::belongs(db, room, sender).await?
+        || memberships::of(db, &room.chat, sender).await?.has_ended_after(message.received)
+            && MimiContent::from_cbor(&message.content)
+                .is_ok_and(|it| postponed::has_count(&it) || postponed::is_setting(&it)))
 }
 
 /// Returns the roles and rules by which a message is judged.

@@ -1,19 +1,25 @@
-//! Decides which messages wait until this device has judged the invitations to a group's successors. A device that was offline reads
-//! the former room first, although the successor may have earlier decisions. Deletions, settings and the own removal wait. Texts do
-//! not, because answers, read marks and leaves would overtake them.
+//! Decides which messages wait until this device has judged the invitations to a group's successors that came before them. A device that
+//! was offline reads the former room first, although the successor may already have removed or demoted the author.
 
-use posthouse_spec::content::{MessageAction, MimiContent};
-use posthouse_spec::{AccountId, RoomId};
+use posthouse_spec::content::MimiContent;
+use posthouse_spec::{AccountId, Millis, RoomId};
 
+use crate::clock;
 use crate::error::VaultError;
 use crate::vault::db::sql::SqliteConnection;
-use crate::vault::messages::unattributed;
+use crate::vault::messages::early_read_marks::ReadMark;
+use crate::vault::messages::{early_read_marks, unattributed};
 use crate::vault::people::requests;
-use crate::vault::people::requests::Answer;
+use crate::vault::people::requests::{Answer, RequestRow};
 use crate::vault::rooms::{memberships, room};
 
-pub(super) fn is_deletion(content: &MimiContent) -> bool {
-    matches!(content.mark(), Some(MessageAction::Deletion { .. }))
+/// Time after the first attempt to judge an invitation at which messages stop waiting for it, milliseconds. A short sync can end before
+/// the attempt fails, and the next one starts it again.
+const MAX_WAIT_MS: u64 = 30_000;
+
+/// Checks whether a message is a text, an edit, a reaction or a deletion.
+pub(super) fn has_count(content: &MimiContent) -> bool {
+    content.extras().is_ok_and(|extras| extras.count.is_some())
 }
 
 pub(super) fn is_setting(content: &MimiContent) -> bool {
@@ -24,31 +30,59 @@ pub(super) fn is_removal_of(content: &MimiContent, account: &AccountId) -> bool 
     matches!(content.as_unread(), Some(Ok(said)) if said.removed.as_ref() == Some(account))
 }
 
-/// Checks whether this device is about to judge a member's invitation to a successor. A question to the user or a failed attempt ends
-/// the wait, because either can last for days.
-pub(super) async fn is_judging(db: &mut SqliteConnection, id: &RoomId) -> Result<bool, VaultError> {
+/// Checks whether messages wait for an invitation. A question to the user or a failed attempt ends the wait, because either can last
+/// for days.
+async fn is_awaited(
+    db: &mut SqliteConnection,
+    request: &RequestRow,
+    chat: &RoomId,
+) -> Result<bool, VaultError> {
+    let is_recent = |began: Millis| (began..began.after(MAX_WAIT_MS)).contains(&clock::now());
+    Ok(request.answer == Answer::Accepted
+        && request.reason.is_none()
+        && requests::first_attempt(db, &request.room).await?.is_none_or(is_recent)
+        && requests::offers(db, chat).await?.iter().all(|(offer, _)| offer.room != request.room))
+}
+
+/// Returns the time of arrival from which a room's messages wait: that of the first invitation of a member that is not judged yet. So a
+/// member who keeps sending invitations cannot hold back earlier messages.
+pub(super) async fn since(db: &mut SqliteConnection, id: &RoomId) -> Result<Option<Millis>, VaultError> {
     for request in requests::to_successors(db).await? {
         if let Some(previous) = request.continues
-            && request.answer == Answer::Accepted
-            && request.reason.is_none()
             && let Some(room) = room::by_id(db, id).await?
             && room::chat_id(db, &previous).await? == room.chat
             && memberships::belongs(db, &room, &request.account).await?
-            && requests::offers(db, id).await?.iter().all(|(offer, _)| offer.room != request.room)
+            && is_awaited(db, &request, id).await?
         {
-            return Ok(true);
+            return Ok(Some(request.received));
         }
     }
-    Ok(false)
+    Ok(None)
 }
 
-/// Returns the rooms whose postponed messages can be processed.
-pub(crate) async fn due(db: &mut SqliteConnection) -> Result<Vec<RoomId>, VaultError> {
+/// Returns the rooms with postponed messages that can be processed, each with the time from which messages still wait.
+pub(super) async fn due(db: &mut SqliteConnection) -> Result<Vec<(RoomId, Option<Millis>)>, VaultError> {
     let mut due = Vec::new();
-    for room in unattributed::rooms_with_postponed(db).await? {
-        if !is_judging(db, &room).await? {
-            due.push(room);
+    for (room, oldest) in unattributed::oldest_postponed(db).await? {
+        let waiting = since(db, &room).await?;
+        if waiting.is_none_or(|waiting| oldest < waiting) {
+            due.push((room, waiting));
         }
     }
     Ok(due)
+}
+
+/// Returns the read marks that have overtaken messages which no longer wait.
+pub(super) async fn due_marks(db: &mut SqliteConnection) -> Result<Vec<ReadMark>, VaultError> {
+    let mut due = Vec::new();
+    for mark in early_read_marks::all(db).await? {
+        if since(db, &mark.chat).await?.is_none() {
+            due.push(mark);
+        }
+    }
+    Ok(due)
+}
+
+pub(crate) async fn has_due(db: &mut SqliteConnection) -> Result<bool, VaultError> {
+    Ok(!due(db).await?.is_empty() || !due_marks(db).await?.is_empty())
 }

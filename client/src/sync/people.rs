@@ -61,6 +61,11 @@ pub(super) async fn process(
     request: RequestRow,
 ) -> Result<Outcome, ClientError> {
     let (room, is_successor, mut outcome) = (request.room, request.continues.is_some(), Outcome::default());
+    if is_successor {
+        let mut tx = context.vault.begin().await?;
+        requests::note_attempt(tx.db()?, &room, clock::now()).await?;
+        tx.commit().await?;
+    }
     let joined = process_request(context, emitter, request, &mut outcome.due).await;
     if is_successor {
         // Messages to the group wait only for the first attempt.
@@ -135,7 +140,12 @@ async fn process_request(
             emitter.emit_all(events).await;
             Ok(true)
         }
-        Ok(None) => Ok(false),
+        Ok(None) => {
+            if request.continues.is_some() {
+                put_reason(context, &room, "could not verify the group's new hub yet").await?;
+            }
+            Ok(false)
+        }
         Err(error @ ClientError::Room { .. }) => {
             give_up(context, emitter, &request, &error).await?;
             Ok(false)

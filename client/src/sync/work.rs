@@ -268,7 +268,7 @@ impl Worker<'_> {
         let has_due = is_caught_up
             && (next.is_some_and(|next| next <= clock::now())
                 || !sent_counts::wanted_markers(db).await?.is_empty());
-        if !has_due && !account_news::has_any(db).await? && postponed::due(db).await?.is_empty() {
+        if !has_due && !account_news::has_any(db).await? && !postponed::has_due(db).await? {
             return Ok(next);
         }
         drop(reader);

@@ -322,3 +322,34 @@ fn they_can_also_leave_a_successor_in_which_they_have_made_no_commit() {
         world.until("Bob is out", async || world["olga"].members(&group).await.len() == 2).await;
     });
 }
+
+#[test]
+fn a_device_that_has_missed_a_move_takes_over_what_another_has_read() {
+    story(async |world| {
+        world.add_people("olga@a mal@b bob@c").await;
+        let group = world.group("olga", "mal bob").await;
+        let chat = Conversation::Room(group);
+        world.recover("laptop", "bob", OldDevices::Keep).await;
+        world.all_hear_each_other("olga mal laptop", &group).await;
+        world.offline("laptop").await;
+        world.cut("a", "b");
+        world.move_group("olga", &group).await;
+        world.wait(60).await;
+        world.say("mal", &chat, "in the former room").await;
+        world.say("olga", &chat, "in the successor").await;
+        world.wait(30).await;
+        let all: Vec<_> = world["bob"].history(&chat).await.iter().map(|line| line.local).collect();
+        world["bob"].client.mark_read(&all).await.expect("his messages");
+        world.wait(30).await;
+        world.offline("bob").await;
+        world.say("olga", &chat, "not read yet").await;
+        world.online("laptop").await;
+        for (text, is_unread) in
+            [("in the successor", false), ("in the former room", false), ("not read yet", true)]
+        {
+            world.gets("laptop", &chat, text).await;
+            let found = world["laptop"].find(&chat, text).await;
+            assert_eq!(found.map(|message| message.unread), Some(is_unread), "{text}");
+        }
+    });
+}

@@ -433,3 +433,23 @@ fn an_owner_from_a_backup_takes_along_the_members_whose_relay_is_down() {
         assert!(world["bob"].notices.lock().iter().all(|notice| !notice.detail.contains("does not belong")));
     });
 }
+
+#[test]
+fn reading_the_former_room_marks_nothing_in_an_offered_successor() {
+    story(async |world| {
+        world.add_people("olga@a adam@b bob@c").await;
+        let group = world.group("olga", "adam bob").await;
+        let chat = Conversation::Room(group);
+        world.change("olga", &group, "admin", "adam").await;
+        world.cut("a", "b");
+        world.move_group("adam", &group).await;
+        world.wait(60).await;
+        world.say("adam", &chat, "in the successor").await;
+        world.say("olga", &chat, "in the former room").await;
+        let seen = world["bob"].find(&chat, "in the former room").await.expect("the question ends the wait");
+        world["bob"].client.mark_read(&[seen.local]).await.expect("his message");
+        world["bob"].client.follow_room(&group, None).await.expect("he is asked");
+        world.gets("bob", &chat, "in the successor").await;
+        assert!(world["bob"].find(&chat, "in the successor").await.is_some_and(|message| message.unread));
+    });
+}

@@ -62,3 +62,28 @@ fn a_change_that_is_overtaken_on_its_way_has_its_line() {
         }
     });
 }
+
+#[test]
+fn short_syncs_show_the_former_room_although_the_movers_relay_is_frozen() {
+    story(async |world| {
+        world.add_people("olga@a adam@b bob@c cara@c").await;
+        let group = world.group("olga", "adam bob cara").await;
+        let chat = Conversation::Room(group);
+        world.all_hear_each_other("olga adam bob cara", &group).await;
+        for name in ["bob", "cara"] {
+            world.offline(name).await;
+        }
+        world.cut("a", "b");
+        world.move_group("adam", &group).await;
+        world.wait(60).await;
+        world.say("olga", &chat, "still here").await;
+        world.relay("b").freeze().await;
+        // Each sync ends before the look-up of the mover fails.
+        for _ in 0..2 {
+            world.online("bob").await;
+            world.offline("bob").await;
+            world.wait(60).await;
+        }
+        assert!(world["bob"].has_anywhere("still here").await);
+    });
+}

@@ -60,21 +60,25 @@ async fn remove_while_bob_is_offline(world: &mut World, role: &str, moves_back: 
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_member_who_was_offline_keeps_the_changes_of_a_removed_admin() {
     story(async |world| remove_while_bob_is_offline(world, "member", false).await);
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn an_admin_who_was_offline_does_not_undo_them() {
     story(async |world| remove_while_bob_is_offline(world, "admin", false).await);
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn the_changes_stay_if_the_owner_has_moved_the_group_again() {
     story(async |world| remove_while_bob_is_offline(world, "admin", true).await);
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_text_from_before_the_removal_shows_although_its_room_is_a_former_one() {
     story(async |world| {
         let group = group_with_admin(world).await;
@@ -97,6 +101,7 @@ fn a_text_from_before_the_removal_shows_although_its_room_is_a_former_one() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn changes_that_overtake_a_waiting_removal_count_for_everybody() {
     story(async |world| {
         let group = group_with_admin(world).await;
@@ -113,6 +118,7 @@ fn changes_that_overtake_a_waiting_removal_count_for_everybody() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_member_who_is_cut_off_from_the_hub_keeps_the_changes() {
     story(async |world| {
         let group = group_with_admin(world).await;
@@ -141,6 +147,7 @@ async fn add_nina_after_a_missed_removal(world: &mut World, group: RoomId) {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_stranger_whom_an_admin_adds_after_their_removal_goes_with_them() {
     story(async |world| {
         let group = group_with_admin(world).await;
@@ -155,6 +162,7 @@ fn a_stranger_whom_an_admin_adds_after_their_removal_goes_with_them() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_later_ban_does_not_make_the_stranger_count() {
     story(async |world| {
         let group = group_with_admin(world).await;
@@ -169,6 +177,7 @@ fn a_later_ban_does_not_make_the_stranger_count() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_removal_by_an_owner_who_has_missed_commits_reaches_the_person_and_has_a_line() {
     story(async |world| {
         let group = group_with_admin(world).await;
@@ -196,6 +205,7 @@ fn a_removal_by_an_owner_who_has_missed_commits_reaches_the_person_and_has_a_lin
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn the_members_leave_a_hub_without_members_that_has_lost_the_room() {
     story(async |world| {
         let group = group_with_admin(world).await;
@@ -210,6 +220,7 @@ fn the_members_leave_a_hub_without_members_that_has_lost_the_room() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_lost_invitation_comes_again_although_the_inviter_was_the_last_member_at_the_hub() {
     story(async |world| {
         world.add_people("olga@a mal@b nina@c").await;
@@ -230,6 +241,7 @@ fn a_lost_invitation_comes_again_although_the_inviter_was_the_last_member_at_the
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_member_who_has_kept_the_invitation_of_a_removed_founder_for_a_month_follows() {
     story(async |world| {
         let group = group_with_admin(world).await;
@@ -247,6 +259,7 @@ fn a_member_who_has_kept_the_invitation_of_a_removed_founder_for_a_month_follows
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn an_edit_from_before_the_demotion_counts_although_its_room_is_a_former_one() {
     story(async |world| {
         let group = group_with_admin(world).await;
@@ -272,6 +285,7 @@ fn an_edit_from_before_the_demotion_counts_although_its_room_is_a_former_one() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_deletion_from_between_the_demotion_and_the_removal_does_not_count() {
     story(async |world| {
         let group = group_with_admin(world).await;
@@ -306,6 +320,7 @@ fn a_deletion_from_between_the_demotion_and_the_removal_does_not_count() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_device_that_was_offline_learns_of_a_demotion_before_it_deletes() {
     story(async |world| {
         let group = group_with_admin(world).await;
@@ -335,6 +350,7 @@ fn a_device_that_was_offline_learns_of_a_demotion_before_it_deletes() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_device_that_was_offline_learns_of_a_removal_before_it_applies_settings() {
     story(async |world| {
         let group = group_with_admin(world).await;
@@ -356,5 +372,75 @@ fn a_device_that_was_offline_learns_of_a_removal_before_it_applies_settings() {
         world.gets("bob", &chat, "as a member").await;
         world.wait(60).await;
         assert_eq!(world["bob"].client.room_profile(&group).await.expect("his group").name, "Harvest");
+    });
+}
+
+#[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
+fn a_device_that_was_offline_learns_of_a_removal_before_it_shows_texts() {
+    story(async |world| {
+        let group = group_with_admin(world).await;
+        let chat = Conversation::Room(group);
+        world.say("mal", &chat, "hello").await;
+        world.gets("bob", &chat, "hello").await;
+        world.offline("bob").await;
+        world.cut("a", "b");
+        world.move_group("olga", &group).await;
+        world.wait(60).await;
+        world.say("mal", &chat, "as a member").await;
+        world.wait(60).await;
+        world.change("olga", &group, "remove", "mal").await;
+        world.wait(60).await;
+        world.say("mal", &chat, "after my removal").await;
+        world.online("bob").await;
+        world.gets("bob", &chat, "as a member").await;
+        world.never_gets("bob", "after my removal").await;
+    });
+}
+
+#[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
+fn a_text_that_waits_for_a_successor_shows_although_its_author_leaves() {
+    story(async |world| {
+        let group = group_with_admin(world).await;
+        let chat = Conversation::Room(group);
+        world.say("mal", &chat, "hello").await;
+        world.gets("bob", &chat, "hello").await;
+        world.offline("bob").await;
+        world.cut("a", "b");
+        world.move_group("olga", &group).await;
+        world.wait(60).await;
+        // Both reach Bob's relay after the time of the leave.
+        world.cut("b", "c");
+        world.say("mal", &chat, "goodbye").await;
+        world["mal"].client.leave(&group).await.expect("he is a member");
+        world.wait(60).await;
+        world.restore_links();
+        world.cut("a", "b");
+        world.wait(600).await;
+        world.online("bob").await;
+        world.gets("bob", &chat, "goodbye").await;
+    });
+}
+
+#[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
+fn a_removed_member_who_leaves_the_former_room_stays_unheard() {
+    story(async |world| {
+        let group = group_with_admin(world).await;
+        let chat = Conversation::Room(group);
+        world.say("mal", &chat, "hello").await;
+        world.gets("bob", &chat, "hello").await;
+        world.offline("bob").await;
+        world.cut("a", "b");
+        world.move_group("olga", &group).await;
+        world.wait(60).await;
+        world.change("olga", &group, "remove", "mal").await;
+        world.wait(60).await;
+        world.say("mal", &chat, "after my removal").await;
+        world["mal"].client.leave(&group).await.expect("he takes himself for a member");
+        world.wait(60).await;
+        world.online("bob").await;
+        world.never_gets("bob", "after my removal").await;
     });
 }

@@ -64,6 +64,7 @@ const MIGRATIONS: &[(i64, &str, &str)] = &[
     (47, "right times", include_str!("../../../migrations/0047_right_times.sql")),
     (48, "postponed", include_str!("../../../migrations/0048_postponed.sql")),
     (49, "precautions", include_str!("../../../migrations/0049_precautions.sql")),
+    (50, "judging", include_str!("../../../migrations/0050_judging.sql")),
 ];
 
 /// The table of applied migrations, in the format of sqlx, by which earlier versions recognise a newer vault.

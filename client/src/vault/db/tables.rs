@@ -146,6 +146,7 @@ pub(crate) const EXCLUDED_TABLES: &[&str] = &[
     "sent_counts",
     "audience",
     "left_out",
+    "early_read_marks",
     "markers",
     "heard_counts",
     "missing",

@@ -3,6 +3,7 @@
 pub(crate) mod actions;
 pub(crate) mod clearing;
 pub(crate) mod deferred;
+pub(crate) mod early_read_marks;
 pub(crate) mod expiry;
 pub(crate) mod foreign;
 pub(crate) mod imports;

@@ -91,20 +91,26 @@ pub(crate) async fn postpone(db: &mut SqliteConnection, message: &Unattributed) 
     Ok(())
 }
 
-pub(crate) async fn rooms_with_postponed(db: &mut SqliteConnection) -> Result<Vec<RoomId>, VaultError> {
-    let rows = sql::query("SELECT DISTINCT room FROM unattributed WHERE postponed").fetch_all(db).await?;
-    rows.iter().map(|row| id(row, "room", RoomId::from_slice)).collect()
+/// Returns the rooms with postponed messages, each with the time at which the first one arrived.
+pub(crate) async fn oldest_postponed(db: &mut SqliteConnection) -> Result<Vec<(RoomId, Millis)>, VaultError> {
+    let rows =
+        sql::query("SELECT room, min(received) AS oldest FROM unattributed WHERE postponed GROUP BY room");
+    let read = |row| Ok((id(&row, "room", RoomId::from_slice)?, Millis(number(&row, "oldest")?)));
+    rows.fetch_all(db).await?.into_iter().map(read).collect()
 }
 
-/// Takes out the postponed messages of a room.
+/// Takes out the postponed messages of a room: all, or those that arrived before a time.
 pub(crate) async fn take_postponed(
     db: &mut SqliteConnection,
     room: &RoomId,
+    before: Option<Millis>,
 ) -> Result<Vec<Unattributed>, VaultError> {
-    let room = room.as_bytes().as_slice();
-    let rows = sql::query("SELECT * FROM unattributed WHERE room = ? AND postponed ORDER BY id");
-    let rows = rows.bind(room).fetch_all(&mut *db).await?;
-    sql::query("DELETE FROM unattributed WHERE room = ? AND postponed").bind(room).execute(db).await?;
+    let (room, before) = (room.as_bytes().as_slice(), before.map_or(i64::MAX, |before| int(before.0)));
+    let rows =
+        sql::query("SELECT * FROM unattributed WHERE room = ? AND postponed AND received < ? ORDER BY id");
+    let rows = rows.bind(room).bind(before).fetch_all(&mut *db).await?;
+    let taken = sql::query("DELETE FROM unattributed WHERE room = ? AND postponed AND received < ?");
+    taken.bind(room).bind(before).execute(db).await?;
     rows.iter().map(read).collect()
 }
 

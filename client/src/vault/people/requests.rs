@@ -199,6 +199,27 @@ pub(crate) async fn set_verified(db: &mut SqliteConnection, room: &RoomId) -> Re
     Ok(())
 }
 
+/// Records the first attempt to judge the invitation to a successor. Later ones change nothing.
+pub(crate) async fn note_attempt(
+    db: &mut SqliteConnection,
+    room: &RoomId,
+    now: Millis,
+) -> Result<(), VaultError> {
+    let query = sql::query("UPDATE requests SET first_attempt = ? WHERE room = ? AND first_attempt IS NULL");
+    query.bind(int(now.0)).bind(room.as_bytes().as_slice()).execute(db).await?;
+    Ok(())
+}
+
+pub(crate) async fn first_attempt(
+    db: &mut SqliteConnection,
+    room: &RoomId,
+) -> Result<Option<Millis>, VaultError> {
+    let query =
+        sql::query_scalar("SELECT first_attempt FROM requests WHERE room = ? AND first_attempt IS NOT NULL");
+    let time: Option<i64> = query.bind(room.as_bytes().as_slice()).fetch_optional(db).await?;
+    Ok(time.map(|time| Millis(time.unsigned_abs())))
+}
+
 /// Stores the reason why an invitation could not be verified or joined yet.
 pub(crate) async fn set_reason(
     db: &mut SqliteConnection,
