@@ -328,7 +328,8 @@ async fn store_in_chat(
         return Ok(());
     }
     let (_, standing) = contacts::alias_and_standing(tx.vault.db()?, sender).await?;
-    if standing == Relationship::Blocked || room.state == RoomState::Left {
+    // A group that the user has left decrypts nothing, so this message has waited since before the leave.
+    if standing == Relationship::Blocked || room.state == RoomState::Left && !room.is_group() {
         return Ok(());
     }
     if room.kind == RoomKind::Direct && room.peer == Some(*sender) {

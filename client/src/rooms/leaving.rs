@@ -39,7 +39,8 @@ pub(crate) async fn take(
     claim: Signed<LeaveClaim>,
     time: Millis,
 ) -> Result<(), ClientError> {
-    if room.is_over() {
+    // The commit that carries out the claim may have overtaken it.
+    if room.is_over() || members::find(tx.vault.db()?, &room.room, sender).await?.is_none() {
         return Ok(());
     }
     let (state, _) = tx.vault.room(&room.room)?;

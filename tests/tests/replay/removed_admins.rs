@@ -444,3 +444,41 @@ fn a_removed_member_who_leaves_the_former_room_stays_unheard() {
         world.never_gets("bob", "after my removal").await;
     });
 }
+
+#[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
+fn a_text_that_waits_for_a_successor_shows_although_another_device_leaves() {
+    story(async |world| {
+        let group = group_with_admin(world).await;
+        let chat = Conversation::Room(group);
+        world.recover("laptop", "bob", OldDevices::Keep).await;
+        world.all_hear_each_other("olga mal bob laptop", &group).await;
+        world.offline("laptop").await;
+        world.cut("a", "b");
+        move_as_admin(world, group).await;
+        world.say("olga", &chat, "we stay here").await;
+        world.gets("bob", &chat, "we stay here").await;
+        world["bob"].client.leave(&group).await.expect("he is a member");
+        world.wait(30).await;
+        world.online("laptop").await;
+        world.gets("laptop", &chat, "we stay here").await;
+    });
+}
+
+#[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
+fn a_leave_whose_commit_has_overtaken_it_causes_no_warning() {
+    story(async |world| {
+        let group = group_with_admin(world).await;
+        world.all_hear_each_other("olga mal bob cara", &group).await;
+        world.offline("bob").await;
+        world.cut("a", "b");
+        move_as_admin(world, group).await;
+        world["cara"].client.leave(&group).await.expect("she is a member");
+        world.wait(30).await;
+        world.online("bob").await;
+        world.wait(60).await;
+        assert_eq!(world["bob"].count_lines(&Conversation::Room(group), "cara@a.localhost left").await, 1);
+        assert!(world["bob"].notices.lock().iter().all(|notice| notice.code != "bad-leave"));
+    });
+}
