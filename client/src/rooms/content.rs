@@ -13,7 +13,7 @@ use super::authorship::Authorship;
 use super::client_tx::ClientTx;
 use super::{
     authorship, bans, chain_news, clearing, counts, device_room, device_room_history, devices, facts,
-    former_rooms, introduction, leaving, lost_messages, membership, message_actions, notes, owners,
+    former_rooms, introduction, leaving, lost_messages, membership, message_actions, notes, overdue,
     postponed, profile, readmission, rights, room_events, slots, team_choice, team_leavers, timers,
     twin_chats, undecrypted,
 };
@@ -205,7 +205,7 @@ async fn store_admitted(
     }
     let extras = content.extras().unwrap_or_default();
     if extras.fallback == Some(true) {
-        owners::answer_move(tx, room).await?;
+        overdue::answer_move(tx, room).await?;
         return tx.note_control(message).await.map(drop);
     }
     if let Some(count) = &extras.count {

@@ -8,12 +8,12 @@ use posthouse_spec::room::{MembershipState, Role, RoomContext};
 
 use super::client_tx::ClientTx;
 use super::membership::left_behind;
-use super::{owners, postponed, readmission};
+use super::{overdue, owners, postponed};
 use crate::error::ClientError;
 use crate::model::right::Right;
 use crate::vault::messages::unattributed::Unattributed;
 use crate::vault::rooms::room::RoomRow;
-use crate::vault::rooms::{changes, contexts, decided_rights, memberships, room};
+use crate::vault::rooms::{contexts, decided_rights, memberships, room};
 
 /// Checks whether a message counts, and tells its author if they were removed. A postponed message counts even if this account's
 /// membership has ended during the wait, or its author has left.
@@ -24,14 +24,7 @@ pub(super) async fn admit(
     was_postponed: bool,
 ) -> Result<bool, ClientError> {
     let sender = &message.account;
-    // If they are still awaited, their relay is back.
-    tx.work |= !changes::hasten_carried(tx.vault.db()?, sender).await?.is_empty();
-    for owner in owners::left_behind(tx.vault.db()?, room).await? {
-        if owner.home == message.home {
-            tx.work |= !changes::hasten_carried(tx.vault.db()?, &owner.account).await?.is_empty();
-            readmission::plan_move_for_owner(tx, &room.current).await?;
-        }
-    }
+    overdue::take_message(tx, room, sender).await?;
     let db = tx.vault.db()?;
     let has_left = memberships::of(db, &room.chat, sender).await?.membership.state == MembershipState::Left;
     let is_open = room::by_id(db, &room.current).await?.is_some_and(|current| !current.is_over());

@@ -53,6 +53,7 @@ pub(crate) mod moved_accounts;
 pub(crate) mod notes;
 pub(crate) mod offers;
 pub(crate) mod open_moves;
+pub(crate) mod overdue;
 pub(crate) mod own_commit;
 pub(crate) mod owners;
 pub(crate) mod plan;

@@ -12,9 +12,7 @@ use crate::error::{ClientError, VaultError};
 use crate::model::room_change::{ChangeState, RoomChange, Who};
 use crate::model::room_summary::RoomState;
 use crate::vault::db::sql::SqliteConnection;
-use crate::vault::delivery::sent_counts::{self, Marker};
-use crate::vault::people::{deleted_accounts, requests, suspensions};
-use crate::vault::rooms::awaited_members::AwaitedMember;
+use crate::vault::people::{deleted_accounts, suspensions};
 use crate::vault::rooms::changes::ChangeRow;
 use crate::vault::rooms::room::RoomRow;
 use crate::vault::rooms::successors::Succession;
@@ -25,8 +23,6 @@ use crate::vault::rooms::{
 
 /// Minimum time between two attempts to step down, milliseconds.
 const RETRY_AFTER_MS: u64 = 5_000;
-/// Number of moves after which the members give an owner up. Otherwise they would take turns for ever if nobody can invite that owner.
-const MAX_MISSED_MOVES: usize = 4;
 
 /// Returns the roles and rules of a room as people have decided them. A founder who only acts as an owner has their former role, so that
 /// the next move does not make them one for good.
@@ -133,44 +129,6 @@ pub(crate) async fn is_orphaned(db: &mut SqliteConnection, room: &RoomRow) -> Re
         }
     }
     Ok(is_awaited)
-}
-
-/// Returns the owners whom a recent move has left behind, if none has arrived.
-pub(crate) async fn left_behind(
-    db: &mut SqliteConnection,
-    room: &RoomRow,
-) -> Result<Vec<AwaitedMember>, VaultError> {
-    let mut owners = Vec::new();
-    let Some(context) = decided_context(db, &room.current).await? else { return Ok(owners) };
-    for owner in context.owners.iter() {
-        if members::find(db, &room.current, owner).await?.is_some() {
-            return Ok(Vec::new());
-        }
-        if let Some(awaited) = awaited_members::find(db, &room.chat, owner).await?
-            && successors::followed_from(db, &room.current)
-                .await?
-                .iter()
-                .take(MAX_MISSED_MOVES)
-                .any(|left| *left == awaited.room)
-            && !is_gone(db, room, owner).await?
-        {
-            owners.push(awaited);
-        }
-    }
-    Ok(owners)
-}
-
-/// Answers the announcement of a move that has come without an invitation. This shows those who have moved that an owner is within reach.
-pub(super) async fn answer_move(tx: &mut ClientTx<'_>, room: &RoomRow) -> Result<(), VaultError> {
-    let (db, own) = (tx.vault.db()?, tx.owner.account.id());
-    if room.is_current()
-        && is_owner(db, &room.room, &own).await?
-        && requests::to_successors(db).await?.iter().all(|request| request.continues != Some(room.room))
-    {
-        sent_counts::want_marker(db, &room.room, Marker::Always).await?;
-        tx.work = true;
-    }
-    Ok(())
 }
 
 /// Checks whether a member, who is now at the relay `at`, has left the organisation for which they are in a group: its team, or

@@ -15,7 +15,7 @@ use crate::rooms::client_tx::ClientTx;
 use crate::rooms::direct_room::DirectRoomOutcome;
 use crate::rooms::lost_hub::{self, HubState};
 use crate::rooms::successor::Purpose;
-use crate::rooms::{devices, direct_room, moved_accounts, owners, successor};
+use crate::rooms::{devices, direct_room, moved_accounts, overdue, owners, successor};
 use crate::vault::delivery::sent_counts::{self, Marker};
 use crate::vault::people::contacts::{Contact, Relationship};
 use crate::vault::people::{contacts, deleted_accounts, former_aliases, requests};
@@ -111,24 +111,24 @@ async fn renew_direct(context: &Context, emitter: &Emitter, peer: &AccountId) ->
 
 /// Founds a successor of a group, or asks some members to replace this account's leaves. Returns whether nothing is left to do.
 async fn enter_group(context: &Context, emitter: &Emitter, entry: &Reentry) -> Result<bool, ClientError> {
-    let can_fetch_owner = entry.founds && reaches_missing_owner(context, &entry.room).await?;
+    let is_within_reach = entry.founds && reaches_overdue_member(context, &entry.room).await?;
     let mut tx = ClientTx::begin(context).await?;
     let room = match room::by_id(tx.vault.db()?, &entry.room).await?.filter(RoomRow::is_current) {
         Some(room) if room.state == RoomState::Active && entry.founds => {
             let is_split = !requests::offers(tx.vault.db()?, &room.room).await?.is_empty()
                 && owners::is_owner(tx.vault.db()?, &room.room, &context.owner.account.id()).await?;
-            let lacks_owner = !owners::left_behind(tx.vault.db()?, &room).await?.is_empty();
-            let needs_owner = lacks_owner && can_fetch_owner && tx.is_live()
+            let lacks_member = !overdue::members(tx.vault.db()?, &room).await?.is_empty();
+            let is_incomplete = lacks_member && is_within_reach && tx.is_live()
                 || owners::is_orphaned(tx.vault.db()?, &room).await?;
-            if needs_owner && is_invited(&mut tx, &room.room).await? {
+            if is_incomplete && is_invited(&mut tx, &room.room).await? {
                 return Ok(false);
             }
-            let is_needed = is_split || needs_owner || devices::has_stranded_owner(&mut tx, &room).await?;
+            let is_needed = is_split || is_incomplete || devices::has_stranded_owner(&mut tx, &room).await?;
             if !is_needed && lost_hub::is_deserted(&mut tx, &room).await? {
                 tx.commit().await?;
                 return Box::pin(replace_hub(context, emitter, &room.room)).await;
             }
-            if !is_needed && lacks_owner {
+            if !is_needed && lacks_member {
                 return Ok(false);
             }
             is_needed.then_some(room)
@@ -145,20 +145,20 @@ async fn enter_group(context: &Context, emitter: &Emitter, entry: &Reentry) -> R
     Ok(room.is_none() || entry.founds)
 }
 
-/// Checks whether the relay of an owner whom a recent move has left behind answers.
-async fn reaches_missing_owner(context: &Context, id: &RoomId) -> Result<bool, ClientError> {
+/// Checks whether the relay of a member whom a recent move has left behind answers.
+async fn reaches_overdue_member(context: &Context, id: &RoomId) -> Result<bool, ClientError> {
     let mut tx = ClientTx::begin(context).await?;
     let Some(room) = room::by_id(tx.vault.db()?, id).await?.filter(RoomRow::is_in_use) else {
         return Ok(false);
     };
-    let missing = owners::left_behind(tx.vault.db()?, &room).await?;
+    let missing = overdue::members(tx.vault.db()?, &room).await?;
     tx.commit().await?;
-    for owner in missing {
-        match verification::find_account(context, &owner.account, &owner.home).await {
+    for member in missing {
+        match verification::find_account(context, &member.account, &member.home).await {
             Ok(found) if found.deleted.is_none() => return Ok(true),
             Ok(_) => {}
             Err(error @ ClientError::Vault(_)) => return Err(error),
-            Err(error) => tracing::info!(room = %id, %error, "cannot reach a missing owner"),
+            Err(error) => tracing::info!(room = %id, %error, "cannot reach a missing member"),
         }
     }
     Ok(false)

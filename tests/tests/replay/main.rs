@@ -21,6 +21,7 @@ mod missed_moves;
 mod moves;
 mod newcomers;
 mod outages;
+mod overdue_members;
 mod removed_admins;
 mod restores;
 mod returns;

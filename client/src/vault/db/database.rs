@@ -65,6 +65,7 @@ const MIGRATIONS: &[(i64, &str, &str)] = &[
     (48, "postponed", include_str!("../../../migrations/0048_postponed.sql")),
     (49, "precautions", include_str!("../../../migrations/0049_precautions.sql")),
     (50, "judging", include_str!("../../../migrations/0050_judging.sql")),
+    (51, "overdue", include_str!("../../../migrations/0051_overdue.sql")),
 ];
 
 /// The table of applied migrations, in the format of sqlx, by which earlier versions recognise a newer vault.

@@ -29,7 +29,7 @@ pub(crate) async fn inherit(
     from: &RoomId,
     to: &RoomId,
 ) -> Result<(), VaultError> {
-    let add = "INSERT OR REPLACE INTO awaited_members SELECT ?1, account, home, room FROM members WHERE room = ?2
+    let add = "INSERT OR REPLACE INTO awaited_members (chat, account, home, room) SELECT ?1, account, home, room FROM members WHERE room = ?2
         AND account NOT IN (SELECT account FROM deletions UNION SELECT account FROM memberships WHERE chat = ?1 AND state <> 1)";
     let remove = "DELETE FROM awaited_members WHERE chat = ?1 AND account IN (SELECT account FROM members WHERE room = ?2)";
     for (statement, room) in [(add, from), (remove, to)] {
@@ -47,7 +47,7 @@ pub(crate) async fn put(
     chat: &RoomId,
     member: &AwaitedMember,
 ) -> Result<(), VaultError> {
-    sql::query("INSERT OR REPLACE INTO awaited_members VALUES (?, ?, ?, ?)")
+    sql::query("INSERT OR REPLACE INTO awaited_members (chat, account, home, room) VALUES (?, ?, ?, ?)")
         .bind(chat.as_bytes().as_slice())
         .bind(member.account.as_bytes().as_slice())
         .bind(member.home.as_str())
@@ -82,6 +82,26 @@ pub(crate) async fn find(
     let query = sql::query("SELECT * FROM awaited_members WHERE chat = ? AND account = ?");
     let query = query.bind(chat.as_bytes().as_slice()).bind(account.as_bytes().as_slice());
     query.fetch_optional(db).await?.as_ref().map(read).transpose()
+}
+
+/// Records that an account has written in a former room. Returns whether it is awaited.
+pub(crate) async fn set_written(
+    db: &mut SqliteConnection,
+    chat: &RoomId,
+    account: &AccountId,
+) -> Result<bool, VaultError> {
+    let query = sql::query("UPDATE awaited_members SET has_written = 1 WHERE chat = ? AND account = ?");
+    let query = query.bind(chat.as_bytes().as_slice()).bind(account.as_bytes().as_slice());
+    Ok(query.execute(db).await?.rows_affected() > 0)
+}
+
+/// Returns the awaited members who have written in a former room.
+pub(crate) async fn writers(
+    db: &mut SqliteConnection,
+    chat: &RoomId,
+) -> Result<Vec<AwaitedMember>, VaultError> {
+    let query = sql::query("SELECT * FROM awaited_members WHERE chat = ? AND has_written");
+    query.bind(chat.as_bytes().as_slice()).fetch_all(db).await?.iter().map(read).collect()
 }
 
 /// Stops awaiting an account. Returns whether it was awaited.

@@ -1,0 +1,63 @@
+//! Members whose relay was down during a move, and is back while nobody who can invite them is online.
+
+use posthouse_client::Conversation;
+use posthouse_spec::RoomId;
+
+use crate::bed::{World, story};
+
+/// Olga moves the group while Cara's relay is cut off, and goes offline. Only Bob has followed her.
+async fn leave_cara_behind(world: &mut World, role: &str) -> (RoomId, Conversation) {
+    world.add_people("olga@a bob@a cara@b").await;
+    let group = world.group("olga", "bob cara").await;
+    world.change("olga", &group, role, "cara").await;
+    world.cut("a", "b");
+    world.move_group("olga", &group).await;
+    world.wait(60).await;
+    world.offline("olga").await;
+    world.say("bob", &Conversation::Room(group), "during the outage").await;
+    (group, Conversation::Room(group))
+}
+
+#[test]
+fn an_admin_is_reached_although_the_owner_is_offline() {
+    story(async |world| {
+        let (group, chat) = leave_cara_behind(world, "admin").await;
+        world.restore_links();
+        world.wait(600).await;
+        world.gets("cara", &chat, "during the outage").await;
+        world.online("olga").await;
+        world.all_see("olga bob cara", &group, "olga:owner bob:member cara:admin").await;
+        world.all_hear_each_other("olga bob cara", &group).await;
+    });
+}
+
+#[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
+fn a_plain_member_is_reached_once_they_write() {
+    story(async |world| {
+        let (group, chat) = leave_cara_behind(world, "member").await;
+        world.restore_links();
+        world.wait(1_200).await;
+        assert_eq!(world["bob"].count_lines(&chat, "moved").await, 1, "she may not be there at all");
+        world.say("cara", &chat, "is anybody there?").await;
+        world.gets("cara", &chat, "during the outage").await;
+        world.all_see("bob cara", &group, "olga:owner bob:member cara:member").await;
+        world.all_hear_each_other("bob cara", &group).await;
+    });
+}
+
+#[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
+fn nobody_becomes_the_owner_by_moving_for_a_member() {
+    story(async |world| {
+        let (group, chat) = leave_cara_behind(world, "member").await;
+        world.operate("a", "accounts delete olga --yes").await;
+        world.restore_links();
+        world.wait(600).await;
+        world.say("cara", &chat, "is anybody there?").await;
+        world.gets("bob", &chat, "is anybody there?").await;
+        world.wait(1_200).await;
+        assert_eq!(world["bob"].count_lines(&chat, "moved").await, 1);
+        assert!(world["bob"].client.room_moves(&group).await.expect("his group").takes_over);
+    });
+}
