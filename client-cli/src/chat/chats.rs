@@ -22,7 +22,7 @@ pub(crate) fn trouble(chat: &Chat) -> Option<String> {
         RoomState::Active | RoomState::Founding => return None,
         RoomState::Left if chat.imported => "this chat was imported, and can only be read".to_owned(),
         RoomState::Left => "you have left this group".to_owned(),
-        RoomState::Removed => "you were removed from this group".to_owned(),
+        RoomState::Removed => "you are no longer in this group".to_owned(),
         RoomState::Waiting => {
             clean(chat.reason.as_deref().unwrap_or("waiting for a member to let this device in"))
         }

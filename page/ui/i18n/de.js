@@ -118,7 +118,7 @@ export default {
   'chat.offline': 'wartet auf das Relay',
   'chat.online': 'online',
   'chat.read-only': 'Hier schreiben nur Admins.',
-  'chat.removed': 'Sie wurden aus dieser Gruppe entfernt.',
+  'chat.removed': 'Sie sind nicht mehr in dieser Gruppe.',
   'chat.seen': 'zuletzt da: {time}',
   'chat.typing': 'schreibt…',
   'chat.typing.who': {one: '{name} schreibt…', other: '{n} Personen schreiben…'},

@@ -114,7 +114,7 @@ export default {
   'chat.offline': 'waiting for the relay',
   'chat.online': 'online',
   'chat.read-only': 'Only admins write here.',
-  'chat.removed': 'You were removed from this group.',
+  'chat.removed': 'You are no longer in this group.',
   'chat.seen': 'last seen {time}',
   'chat.typing': 'typing…',
   'chat.typing.who': {one: '{name} is typing…', other: '{n} people are typing…'},

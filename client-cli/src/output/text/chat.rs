@@ -49,7 +49,7 @@ fn remarks(chat: &Chat, style: Style) -> Vec<String> {
         (!chat.may_write && is_in_use && chat.kind != RoomKind::Direct, "you only read"),
         (chat.state == RoomState::Waiting, "this device is not in it yet"),
         (chat.state == RoomState::Left, if chat.imported { "imported" } else { "you left it" }),
-        (chat.state == RoomState::Removed, "you were removed"),
+        (chat.state == RoomState::Removed, "you are no longer in it"),
     ];
     let urgent = urgent.into_iter().flatten().map(|text| style.yellow(&text));
     let marks = marks.into_iter().filter(|(is, _)| *is).map(|(_, mark)| mark.to_owned());
