@@ -1,2 +1,2 @@
--- Whether an awaited member has written in a former room, and so needs an invitation now.
-ALTER TABLE awaited_members ADD COLUMN has_written INTEGER NOT NULL DEFAULT 0;
+-- When this device first saw an awaited member write in a former room. From then on, the member needs an invitation.
+ALTER TABLE awaited_members ADD COLUMN written INTEGER;

@@ -28,8 +28,6 @@ const CLAIM_WAIT_MS: u64 = 15_000;
 const NEWS_WAIT_MS: u64 = 30_000;
 /// Time that an owner has to answer the offer of a successor, milliseconds.
 const ANSWER_WAIT_MS: u64 = 3 * 60 * 1_000;
-/// Time that the founder of a successor has to invite a member whose relay is back, milliseconds.
-const FOUNDER_WAIT_MS: u64 = 10 * 60 * 1_000;
 
 /// Checks whether members of a group who move need an admin.
 pub(crate) async fn needs_admin(db: &mut SqliteConnection, room: &RoomRow) -> Result<bool, VaultError> {
@@ -182,13 +180,17 @@ pub(super) async fn plan_move(tx: &mut ClientTx<'_>, room: &RoomId) -> Result<()
     plan_move_after(tx, room, NEWS_WAIT_MS).await
 }
 
-/// Plans a successor for an awaited member whose relay is back, in case nobody who can invite them is online.
-pub(super) async fn plan_move_for_member(tx: &mut ClientTx<'_>, room: &RoomId) -> Result<(), ClientError> {
+/// Plans a successor in `wait` milliseconds, unless this account is an owner, who can invite anybody to the room as it is.
+pub(super) async fn plan_move_unless_owner(
+    tx: &mut ClientTx<'_>,
+    room: &RoomId,
+    wait: u64,
+) -> Result<(), ClientError> {
     let own = tx.owner.account.id();
     if contexts::newest(tx.vault.db()?, room).await?.is_none_or(|context| context.role(&own) == Role::Owner) {
         return Ok(());
     }
-    plan_move_after(tx, room, FOUNDER_WAIT_MS).await
+    plan_move_after(tx, room, wait).await
 }
 
 async fn plan_move_after(tx: &mut ClientTx<'_>, room: &RoomId, wait: u64) -> Result<(), ClientError> {

@@ -9,7 +9,6 @@ use super::emitter::Emitter;
 use crate::clock;
 use crate::context::Context;
 use crate::error::ClientError;
-use crate::identity::verification;
 use crate::model::room_summary::RoomState;
 use crate::rooms::client_tx::ClientTx;
 use crate::rooms::direct_room::DirectRoomOutcome;
@@ -111,13 +110,13 @@ async fn renew_direct(context: &Context, emitter: &Emitter, peer: &AccountId) ->
 
 /// Founds a successor of a group, or asks some members to replace this account's leaves. Returns whether nothing is left to do.
 async fn enter_group(context: &Context, emitter: &Emitter, entry: &Reentry) -> Result<bool, ClientError> {
-    let is_within_reach = entry.founds && reaches_overdue_member(context, &entry.room).await?;
+    let is_within_reach = entry.founds && overdue::are_within_reach(context, &entry.room).await?;
     let mut tx = ClientTx::begin(context).await?;
     let room = match room::by_id(tx.vault.db()?, &entry.room).await?.filter(RoomRow::is_current) {
         Some(room) if room.state == RoomState::Active && entry.founds => {
             let is_split = !requests::offers(tx.vault.db()?, &room.room).await?.is_empty()
                 && owners::is_owner(tx.vault.db()?, &room.room, &context.owner.account.id()).await?;
-            let lacks_member = !overdue::members(tx.vault.db()?, &room).await?.is_empty();
+            let lacks_member = !overdue::unheard(tx.vault.db()?, &room).await?.is_empty();
             let is_incomplete = lacks_member && is_within_reach && tx.is_live()
                 || owners::is_orphaned(tx.vault.db()?, &room).await?;
             if is_incomplete && is_invited(&mut tx, &room.room).await? {
@@ -143,25 +142,6 @@ async fn enter_group(context: &Context, emitter: &Emitter, entry: &Reentry) -> R
     emitter.emit_all(tx.commit().await?.0).await;
     context.signals.want_work();
     Ok(room.is_none() || entry.founds)
-}
-
-/// Checks whether the relay of a member whom a recent move has left behind answers.
-async fn reaches_overdue_member(context: &Context, id: &RoomId) -> Result<bool, ClientError> {
-    let mut tx = ClientTx::begin(context).await?;
-    let Some(room) = room::by_id(tx.vault.db()?, id).await?.filter(RoomRow::is_in_use) else {
-        return Ok(false);
-    };
-    let missing = overdue::members(tx.vault.db()?, &room).await?;
-    tx.commit().await?;
-    for member in missing {
-        match verification::find_account(context, &member.account, &member.home).await {
-            Ok(found) if found.deleted.is_none() => return Ok(true),
-            Ok(_) => {}
-            Err(error @ ClientError::Vault(_)) => return Err(error),
-            Err(error) => tracing::info!(room = %id, %error, "cannot reach a missing member"),
-        }
-    }
-    Ok(false)
 }
 
 /// Founds a successor if the hub confirms that it has lost a room. Returns whether nothing is left to do.

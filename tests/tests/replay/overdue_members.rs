@@ -61,3 +61,55 @@ fn nobody_becomes_the_owner_by_moving_for_a_member() {
         assert!(world["bob"].client.room_moves(&group).await.expect("his group").takes_over);
     });
 }
+
+#[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
+fn the_followers_stay_together_while_no_owner_can_be_invited() {
+    story(async |world| {
+        world.add_people("olga@a adam@b bob@b carl@b cara@c").await;
+        let group = world.group("olga", "adam bob carl cara").await;
+        let chat = Conversation::Room(group);
+        world.change("olga", &group, "admin", "adam").await;
+        world.relay("a").kill().await;
+        world.cut("b", "c");
+        world.move_group("adam", &group).await;
+        world.wait(60).await;
+        world.offline("adam").await;
+        world.restore_links();
+        world.wait(600).await;
+        world.say("cara", &chat, "is anybody there?").await;
+        world.gets("bob", &chat, "is anybody there?").await;
+        world.wait(1_200).await;
+        assert_eq!(world["bob"].count_lines(&chat, "moved").await, 1);
+        world.all_hear_each_other("bob carl", &group).await;
+        world.relay("a").start().await;
+        world.wait(1_800).await;
+        world
+            .all_see("olga bob cara", &group, "olga:owner adam:admin bob:member carl:member cara:member")
+            .await;
+    });
+}
+
+#[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
+fn the_ten_minutes_begin_for_each_member_when_they_write() {
+    story(async |world| {
+        world.add_people("olga@a bob@a cara@b dave@b").await;
+        let group = world.group("olga", "bob cara dave").await;
+        let chat = Conversation::Room(group);
+        world.cut("a", "b");
+        world.move_group("olga", &group).await;
+        world.wait(60).await;
+        world.offline("olga").await;
+        world.restore_links();
+        world.wait(600).await;
+        world["cara"].client.leave(&group).await.expect("she is a member");
+        world.wait(540).await;
+        assert_eq!(world["bob"].count_lines(&chat, "cara@b.localhost left").await, 1);
+        world.say("dave", &chat, "is anybody there?").await;
+        world.wait(300).await;
+        assert_eq!(world["bob"].count_lines(&chat, "moved").await, 1);
+        world.wait(900).await;
+        world.all_hear_each_other("bob dave", &group).await;
+    });
+}

@@ -153,7 +153,12 @@ pub(crate) async fn left(
     time: Millis,
 ) -> Result<(), ClientError> {
     let membership = Membership { account: *account, state: MembershipState::Left, time };
-    learn(tx, room, &membership, Some(account)).await.map(drop)
+    // For somebody who is in the current room, the commit that removes them there has the line.
+    let was_awaited = awaited_members::find(tx.vault.db()?, &room.chat, account).await?.is_some();
+    if learn(tx, room, &membership, Some(account)).await? && was_awaited {
+        show(tx, room, &membership, None).await?;
+    }
+    Ok(())
 }
 
 /// Carries out a change of this device that no commit can show: the removal of an awaited member, or the addition of a removed person

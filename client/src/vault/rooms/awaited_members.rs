@@ -1,9 +1,9 @@
 //! Table of the members of a group who have not arrived in its current room.
 
-use posthouse_spec::{AccountId, Domain, RoomId};
+use posthouse_spec::{AccountId, Domain, Millis, RoomId};
 
 use crate::error::VaultError;
-use crate::vault::db::columns::{id, name};
+use crate::vault::db::columns::{id, int, name, number};
 use crate::vault::db::sql::{self, SqliteConnection, SqliteRow};
 
 pub(crate) struct AwaitedMember {
@@ -84,24 +84,28 @@ pub(crate) async fn find(
     query.fetch_optional(db).await?.as_ref().map(read).transpose()
 }
 
-/// Records that an account has written in a former room. Returns whether it is awaited.
+/// Records that an account has written in a former room, unless it has before. Returns whether it is awaited.
 pub(crate) async fn set_written(
     db: &mut SqliteConnection,
     chat: &RoomId,
     account: &AccountId,
+    now: Millis,
 ) -> Result<bool, VaultError> {
-    let query = sql::query("UPDATE awaited_members SET has_written = 1 WHERE chat = ? AND account = ?");
-    let query = query.bind(chat.as_bytes().as_slice()).bind(account.as_bytes().as_slice());
+    let query = sql::query(
+        "UPDATE awaited_members SET written = coalesce(written, ?) WHERE chat = ? AND account = ?",
+    );
+    let query = query.bind(int(now.0)).bind(chat.as_bytes().as_slice()).bind(account.as_bytes().as_slice());
     Ok(query.execute(db).await?.rows_affected() > 0)
 }
 
-/// Returns the awaited members who have written in a former room.
+/// Returns the awaited members who have written in a former room, each with the time of the first message.
 pub(crate) async fn writers(
     db: &mut SqliteConnection,
     chat: &RoomId,
-) -> Result<Vec<AwaitedMember>, VaultError> {
-    let query = sql::query("SELECT * FROM awaited_members WHERE chat = ? AND has_written");
-    query.bind(chat.as_bytes().as_slice()).fetch_all(db).await?.iter().map(read).collect()
+) -> Result<Vec<(AwaitedMember, Millis)>, VaultError> {
+    let query = sql::query("SELECT * FROM awaited_members WHERE chat = ? AND written NOT NULL");
+    let rows = query.bind(chat.as_bytes().as_slice()).fetch_all(db).await?;
+    rows.iter().map(|row| Ok((read(row)?, Millis(number(row, "written")?)))).collect()
 }
 
 /// Stops awaiting an account. Returns whether it was awaited.
