@@ -1,10 +1,11 @@
 //! Decides which messages wait until this device has judged the invitations to a group's successors that came before them. A device that
 //! was offline reads the former room first, although the successor may already have removed or demoted the author.
 
+use std::collections::BTreeSet;
+
 use posthouse_spec::content::MimiContent;
 use posthouse_spec::{AccountId, Millis, RoomId};
 
-use crate::clock;
 use crate::error::VaultError;
 use crate::vault::db::sql::SqliteConnection;
 use crate::vault::messages::early_read_marks::ReadMark;
@@ -13,9 +14,9 @@ use crate::vault::people::requests;
 use crate::vault::people::requests::{Answer, RequestRow};
 use crate::vault::rooms::{memberships, room};
 
-/// Time after the first attempt to judge an invitation at which messages stop waiting for it, milliseconds. A short sync can end before
-/// the attempt fails, and the next one starts it again.
-const MAX_WAIT_MS: u64 = 30_000;
+/// Total time of the attempts to judge an invitation after which messages stop waiting for it, seconds. A short sync can end before an
+/// attempt fails, and the next one starts it again.
+pub(crate) const MAX_SECONDS_TRIED: u64 = 30;
 
 /// Checks whether a message is a text, an edit, a reaction or a deletion.
 pub(super) fn has_count(content: &MimiContent) -> bool {
@@ -37,10 +38,9 @@ async fn is_awaited(
     request: &RequestRow,
     chat: &RoomId,
 ) -> Result<bool, VaultError> {
-    let is_recent = |began: Millis| (began..began.after(MAX_WAIT_MS)).contains(&clock::now());
     Ok(request.answer == Answer::Accepted
         && request.reason.is_none()
-        && requests::first_attempt(db, &request.room).await?.is_none_or(is_recent)
+        && requests::seconds_tried(db, &request.room).await? < MAX_SECONDS_TRIED
         && requests::offers(db, chat).await?.iter().all(|(offer, _)| offer.room != request.room))
 }
 
@@ -85,4 +85,13 @@ pub(super) async fn due_marks(db: &mut SqliteConnection) -> Result<Vec<ReadMark>
 
 pub(crate) async fn has_due(db: &mut SqliteConnection) -> Result<bool, VaultError> {
     Ok(!due(db).await?.is_empty() || !due_marks(db).await?.is_empty())
+}
+
+/// Returns the groups that have postponed messages.
+pub(crate) async fn chats(db: &mut SqliteConnection) -> Result<BTreeSet<RoomId>, VaultError> {
+    let mut chats = BTreeSet::new();
+    for (room, _) in unattributed::oldest_postponed(db).await? {
+        chats.insert(room::chat_id(db, &room).await?);
+    }
+    Ok(chats)
 }

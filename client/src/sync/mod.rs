@@ -153,6 +153,7 @@ fn at_relay<'a>(
     wait: UploadWait,
 ) -> BoxFuture<'a, Result<SyncReport, ClientError>> {
     Box::pin(async move {
+        let is_short = matches!(until, Until::Idle { .. });
         let mut ended = Box::pin(everything(context, emitter, until.clone(), wait)).await;
         if let Err(ClientError::Refused { reason: Refusal::UnknownAccount, .. }) = &ended {
             Box::pin(register::register_again(&context.vault, &context.relay, &context.owner, None)).await?;
@@ -182,6 +183,9 @@ fn at_relay<'a>(
                 context.vault.index_ahead().await;
                 if wait == UploadWait::Brief {
                     upload_wait::tell_waiting(context, emitter).await?;
+                }
+                if is_short {
+                    successors::tell_postponed(context, emitter).await?;
                 }
                 return report(context, emitter).await;
             }

@@ -61,12 +61,11 @@ pub(super) async fn process(
     request: RequestRow,
 ) -> Result<Outcome, ClientError> {
     let (room, is_successor, mut outcome) = (request.room, request.continues.is_some(), Outcome::default());
-    if is_successor {
-        let mut tx = context.vault.begin().await?;
-        requests::note_attempt(tx.db()?, &room, clock::now()).await?;
-        tx.commit().await?;
-    }
-    let joined = process_request(context, emitter, request, &mut outcome.due).await;
+    let joined = tokio::select! {
+        biased;
+        joined = process_request(context, emitter, request, &mut outcome.due) => joined,
+        Err(error) = successors::count_seconds(context, &room), if is_successor => Err(error),
+    };
     if is_successor {
         // Messages to the group wait only for the first attempt.
         if let Err(error) = &joined {

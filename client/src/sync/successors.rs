@@ -1,23 +1,25 @@
 //! Decides on invitations that claim to continue a group.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::time::Duration;
 
 use futures::future::join_all;
 
+use posthouse_runtime::time;
 use posthouse_spec::client::Refusal;
-use posthouse_spec::{AccountId, Domain, Millis};
+use posthouse_spec::{AccountId, Domain, Millis, RoomId};
 
 use super::emitter::Emitter;
 use crate::context::Context;
 use crate::error::ClientError;
 use crate::identity::verification;
-use crate::model::event::Event;
+use crate::model::event::{Event, Notice};
 use crate::model::moving::ChatNotice;
 use crate::rooms::client_tx::ClientTx;
 use crate::rooms::membership::left_behind;
 use crate::rooms::offers;
 use crate::rooms::offers::Verdict;
-use crate::rooms::{leaving, readmission, room_events, welcome};
+use crate::rooms::{leaving, postponed, readmission, room_events, welcome};
 use crate::vault::people::contacts::Relationship;
 use crate::vault::people::requests::{Answer, RequestRow};
 use crate::vault::people::{contacts, requests};
@@ -132,6 +134,35 @@ pub(super) async fn admit(
     }
     emitter.emit_all(tx.commit().await?.0).await;
     Ok(admission)
+}
+
+/// Counts the seconds of an attempt to judge an invitation, until the [`postponed`] messages stop waiting for it.
+pub(super) async fn count_seconds(context: &Context, room: &RoomId) -> Result<(), ClientError> {
+    let tried = requests::seconds_tried(context.vault.read().await?.db()?, room).await?;
+    for second in tried + 1..=postponed::MAX_SECONDS_TRIED {
+        time::sleep(Duration::from_secs(1)).await;
+        let mut tx = context.vault.begin().await?;
+        requests::add_second_tried(tx.db()?, room).await?;
+        tx.commit().await?;
+        if second == postponed::MAX_SECONDS_TRIED {
+            context.signals.want_work();
+        }
+    }
+    Ok(())
+}
+
+/// Emits a notice for each group in which messages still wait when a short sync ends.
+pub(super) async fn tell_postponed(context: &Context, emitter: &Emitter) -> Result<(), ClientError> {
+    let chats = postponed::chats(context.vault.read().await?.db()?).await?;
+    for chat in chats {
+        let detail = format!(
+            "new messages in the group {:.8} wait until this device has checked the group's move: `posthouse listen` finishes that",
+            chat.to_string()
+        );
+        let notice = Notice { code: "messages-wait".to_owned(), detail, alias: None, room: Some(chat) };
+        emitter.emit(Event::Notice(notice)).await;
+    }
+    Ok(())
 }
 
 /// Checks whether the question to the user still waits. A time far ahead was set by a wrong clock.

@@ -79,11 +79,14 @@ fn short_syncs_show_the_former_room_although_the_movers_relay_is_frozen() {
         world.say("olga", &chat, "still here").await;
         world.relay("b").freeze().await;
         // Each sync ends before the look-up of the mover fails.
-        for _ in 0..2 {
-            world.online("bob").await;
-            world.offline("bob").await;
+        let mut warned = 0;
+        while world["bob"].sync_for(5).await.iter().any(|notice| notice.code == "messages-wait") {
+            assert!(!world["bob"].has_anywhere("still here").await);
+            warned += 1;
+            assert!(warned < 9, "the wait ends after 30 s of attempts");
             world.wait(60).await;
         }
+        assert!(warned > 0);
         assert!(world["bob"].has_anywhere("still here").await);
     });
 }

@@ -482,3 +482,33 @@ fn a_leave_whose_commit_has_overtaken_it_causes_no_warning() {
         assert!(world["bob"].notices.lock().iter().all(|notice| notice.code != "bad-leave"));
     });
 }
+
+#[test]
+fn a_connection_that_ends_early_does_not_let_a_removed_admin_delete() {
+    story(async |world| {
+        let group = group_with_admin(world).await;
+        let chat = Conversation::Room(group);
+        world.say("mal", &chat, "hello").await;
+        world.say("cara", &chat, "the minutes").await;
+        for name in ["mal", "bob"] {
+            world.gets(name, &chat, "the minutes").await;
+        }
+        world.offline("bob").await;
+        world.cut("a", "b");
+        world.move_group("olga", &group).await;
+        world.wait(60).await;
+        world.change("olga", &group, "remove", "mal").await;
+        world.wait(60).await;
+        let post = world["mal"].find(&chat, "the minutes").await.expect("he has it");
+        world["mal"].client.delete(post.local).await.expect("he takes himself for an admin");
+        world.wait(60).await;
+        world.relay("a").freeze().await;
+        world.online("bob").await;
+        world.offline("bob").await;
+        world.relay("a").start().await;
+        world.wait(600).await;
+        world.online("bob").await;
+        world.all_see("bob", &group, "olga:owner bob:member cara:member").await;
+        assert!(world["bob"].has_anywhere("the minutes").await);
+    });
+}

@@ -66,6 +66,7 @@ const MIGRATIONS: &[(i64, &str, &str)] = &[
     (49, "precautions", include_str!("../../../migrations/0049_precautions.sql")),
     (50, "judging", include_str!("../../../migrations/0050_judging.sql")),
     (51, "overdue", include_str!("../../../migrations/0051_overdue.sql")),
+    (52, "judging_time", include_str!("../../../migrations/0052_judging_time.sql")),
 ];
 
 /// The table of applied migrations, in the format of sqlx, by which earlier versions recognise a newer vault.

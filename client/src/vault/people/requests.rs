@@ -199,25 +199,17 @@ pub(crate) async fn set_verified(db: &mut SqliteConnection, room: &RoomId) -> Re
     Ok(())
 }
 
-/// Records the first attempt to judge the invitation to a successor. Later ones change nothing.
-pub(crate) async fn note_attempt(
-    db: &mut SqliteConnection,
-    room: &RoomId,
-    now: Millis,
-) -> Result<(), VaultError> {
-    let query = sql::query("UPDATE requests SET first_attempt = ? WHERE room = ? AND first_attempt IS NULL");
-    query.bind(int(now.0)).bind(room.as_bytes().as_slice()).execute(db).await?;
+/// Counts one more second of attempts to judge the invitation to a successor.
+pub(crate) async fn add_second_tried(db: &mut SqliteConnection, room: &RoomId) -> Result<(), VaultError> {
+    let query = sql::query("UPDATE requests SET seconds_tried = seconds_tried + 1 WHERE room = ?");
+    query.bind(room.as_bytes().as_slice()).execute(db).await?;
     Ok(())
 }
 
-pub(crate) async fn first_attempt(
-    db: &mut SqliteConnection,
-    room: &RoomId,
-) -> Result<Option<Millis>, VaultError> {
-    let query =
-        sql::query_scalar("SELECT first_attempt FROM requests WHERE room = ? AND first_attempt IS NOT NULL");
-    let time: Option<i64> = query.bind(room.as_bytes().as_slice()).fetch_optional(db).await?;
-    Ok(time.map(|time| Millis(time.unsigned_abs())))
+pub(crate) async fn seconds_tried(db: &mut SqliteConnection, room: &RoomId) -> Result<u64, VaultError> {
+    let query = sql::query_scalar("SELECT seconds_tried FROM requests WHERE room = ?");
+    let seconds: Option<i64> = query.bind(room.as_bytes().as_slice()).fetch_optional(db).await?;
+    Ok(seconds.map_or(0, i64::unsigned_abs))
 }
 
 /// Stores the reason why an invitation could not be verified or joined yet.

@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
+use std::time::Duration;
 
 use parking_lot::Mutex;
 use posthouse_client::{
@@ -86,6 +87,21 @@ impl Device {
                 tokio::join!(client.sync(Until::Cancelled(CancellationToken::new()), sender), show);
             println!("    the sync of {name} has ended: {ended:?}");
         }));
+    }
+
+    /// Syncs once like a command with this timeout, and returns its warnings.
+    pub(crate) async fn sync_for(&self, seconds: u64) -> Vec<Notice> {
+        let ((sender, mut events), mut notices) = (mpsc::channel(64), Vec::new());
+        let collect = async {
+            while let Some(event) = events.recv().await {
+                if let Event::Notice(notice) = event {
+                    notices.push(notice);
+                }
+            }
+        };
+        let until = Until::Idle { timeout: Duration::from_secs(seconds) };
+        tokio::join!(self.client.sync(until, sender), collect).0.expect("its relay answers");
+        notices
     }
 
     /// Ends the client at whatever point it is, and opens its vault again.
