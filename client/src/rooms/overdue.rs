@@ -54,7 +54,7 @@ pub(crate) async fn unheard(
 }
 
 /// Checks whether a successor would reach an overdue member and an owner. Without an owner, its founder would keep an owner's rights,
-/// and the members would not follow.
+/// and the members would not follow. In an orphaned room, the awaited owners are overdue at once.
 pub(crate) async fn are_within_reach(context: &Context, id: &RoomId) -> Result<bool, ClientError> {
     let mut tx = ClientTx::begin(context).await?;
     let (now, db) = (tx.now, tx.vault.db()?);
@@ -75,8 +75,9 @@ pub(crate) async fn are_within_reach(context: &Context, id: &RoomId) -> Result<b
             present_owners.push((account, home));
         }
     }
+    let is_orphaned = owners::is_orphaned(db, &room).await?;
     tx.commit().await?;
-    Ok(reaches_any(context, overdue).await? && reaches_any(context, present_owners).await?)
+    Ok((is_orphaned || reaches_any(context, overdue).await?) && reaches_any(context, present_owners).await?)
 }
 
 /// Checks whether the relay of one of these accounts answers, and still has the account.

@@ -116,9 +116,9 @@ async fn enter_group(context: &Context, emitter: &Emitter, entry: &Reentry) -> R
         Some(room) if room.state == RoomState::Active && entry.founds => {
             let is_split = !requests::offers(tx.vault.db()?, &room.room).await?.is_empty()
                 && owners::is_owner(tx.vault.db()?, &room.room, &context.owner.account.id()).await?;
-            let lacks_member = !overdue::unheard(tx.vault.db()?, &room).await?.is_empty();
-            let is_incomplete = lacks_member && is_within_reach && tx.is_live()
+            let lacks_member = !overdue::unheard(tx.vault.db()?, &room).await?.is_empty()
                 || owners::is_orphaned(tx.vault.db()?, &room).await?;
+            let is_incomplete = lacks_member && is_within_reach && tx.is_live();
             if is_incomplete && is_invited(&mut tx, &room.room).await? {
                 return Ok(false);
             }

@@ -243,6 +243,24 @@ fn the_followers_of_a_deleted_founder_reach_the_owner() {
 
 #[test]
 #[ignore = "slow: `.ci/run --long stories` runs it"]
+fn the_followers_of_a_deleted_founder_stay_together_until_the_owner_can_be_invited() {
+    story(async |world| {
+        let group = split(world, Mover::Admin, Role::Member).await;
+        world.offline("mal").await;
+        world.operate("b", "accounts delete mal --yes").await;
+        world.wait(900).await;
+        world.all_hear_each_other("bob cara", &group).await;
+        for name in ["bob", "cara"] {
+            assert_eq!(world[name].count_lines(&Conversation::Room(group), "move").await, 1);
+        }
+        heal(world).await;
+        world.all_see("olga bob cara", &group, WITHOUT_MAL).await;
+        world.all_hear_each_other("olga bob cara", &group).await;
+    });
+}
+
+#[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn the_followers_of_an_offline_founder_reach_the_owner() {
     story(async |world| {
         let group = split(world, Mover::Admin, Role::Member).await;
