@@ -3091,6 +3091,8 @@ export interface Chat {
   mentions: number;
   /** Number of people who wait for the user to let them in. */
   applicants: number;
+  /** Whether the user is asked to follow a move of the group. */
+  move_offered: boolean;
   /** Number of own messages that have failed. */
   failed: number;
   /**

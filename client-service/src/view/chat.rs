@@ -82,6 +82,9 @@ pub struct Chat {
     /// Number of people who wait for the user to let them in.
     #[serde(default)]
     pub applicants: u64,
+    /// Whether the user is asked to follow a move of the group.
+    #[serde(default)]
+    pub move_offered: bool,
     /// Number of own messages that have failed.
     #[serde(default)]
     pub failed: u64,
@@ -191,6 +194,7 @@ impl Chat {
             may_write: true,
             mentions: 0,
             applicants: 0,
+            move_offered: false,
             failed: 0,
             awaits_acceptance: false,
             imported: false,
@@ -265,6 +269,7 @@ impl Entry {
             may_write,
             mentions: listed.mentions,
             applicants: if is_in_use(room.state) { listed.applicants } else { 0 },
+            move_offered: listed.move_offered,
             failed: 0,
             awaits_acceptance: false,
             imported: false,

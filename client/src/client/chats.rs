@@ -138,6 +138,7 @@ impl Client {
             answered: row.answered,
             mentions: row.mentions,
             applicants: row.applicants,
+            move_offered: row.move_offered,
             draft_reply_to: row.draft_reply_to,
         })
     }

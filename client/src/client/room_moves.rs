@@ -21,7 +21,7 @@ use crate::rooms::offers::Verdict;
 use crate::rooms::own_commit::failed;
 use crate::rooms::successor::Purpose;
 use crate::rooms::{offers, open_moves, owners, switch};
-use crate::rooms::{readmission, successor};
+use crate::rooms::{overdue, readmission, successor, team_rule};
 use crate::vault::db::sql::SqliteConnection;
 use crate::vault::people::requests::Answer;
 use crate::vault::people::suspensions;
@@ -48,13 +48,8 @@ impl Client {
             .await?
             .map(|context| context.role(&self.0.owner.account.id()));
         let takes_over = takes_over(reader.db()?, &row, &self.0.owner.account.id()).await?;
-        let is_intact = roster_checks::is_intact(reader.db()?, &row).await?;
         drop(reader);
-        if role == Some(Role::Member)
-            && is_intact
-            && !takes_over
-            && Box::pin(lost_hub::probe(&self.0, &row.room)).await? == HubState::Works
-        {
+        if role == Some(Role::Member) && !takes_over && Box::pin(self.hub_works(&row)).await? {
             return Err(failed(
                 "move the group",
                 &format!("its hub {} works, so only an admin or owner can move it", row.hub),
@@ -73,6 +68,23 @@ impl Client {
                 .await?;
         }
         self.finish(tx).await
+    }
+
+    /// Checks whether the hub of a room still serves its members.
+    async fn hub_works(&self, row: &RoomRow) -> Result<bool, ClientError> {
+        let mut reader = self.0.vault.read().await?;
+        let db = reader.db()?;
+        if roster_checks::is_intact(db, row).await? {
+            drop(reader);
+            return Ok(lost_hub::probe(&self.0, &row.room).await? == HubState::Works);
+        }
+        // After a move of the account, its new relay does not know the room, and so cannot ask the hub about it.
+        let (own, homes) = (&self.0.owner, team_rule::homes(db, row).await?);
+        let has_moved = homes.get(&own.account.id()).is_some_and(|home| *home != own.alias.domain);
+        drop(reader);
+        let at_hub =
+            homes.into_iter().filter(|(account, home)| *account != own.account.id() && *home == row.hub);
+        Ok(has_moved && overdue::reaches_any(&self.0, at_hub.collect()).await?)
     }
 
     /// Fetches the records of suspended owners again before their group is taken over. Nothing tells a device that a suspension has ended.
@@ -125,7 +137,10 @@ impl Client {
             }
         }
         if offers.windows(2).any(|pair| pair[0].0.account != pair[1].0.account) {
-            return Err(failed(doing, &"several people have offered to move it: choose one"));
+            return Err(failed(
+                doing,
+                &"several people have offered to move it: choose one with --by, as `room show` says",
+            ));
         }
         for (request, _) in &offers {
             let succession = match offers::judge(&mut tx, request, &BTreeSet::new()).await? {
@@ -215,7 +230,11 @@ impl Client {
         moves.takes_over =
             row.is_group() && !row.is_over() && takes_over(db, &row, &self.0.owner.account.id()).await?;
         for (request, hub) in requests::offers(db, &row.room).await? {
-            moves.offers.push(SuccessorOffer { by: peer(db, request.account).await?, hub });
+            let offer = SuccessorOffer { by: peer(db, request.account).await?, hub };
+            // One answer applies to all offers of a person.
+            if !moves.offers.contains(&offer) {
+                moves.offers.push(offer);
+            }
         }
         for (request, hub) in open_moves::declined(db, &row.room).await? {
             moves.declined.push(SuccessorOffer { by: peer(db, request.account).await?, hub });

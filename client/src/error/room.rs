@@ -10,7 +10,7 @@ pub enum RoomFault {
     #[error("there is no group {0} in this vault: see `rooms`")]
     Unknown(RoomId),
     /// The room is closed for this device.
-    #[error("the room is {state} ({reason}): nothing can be sent or changed there")]
+    #[error("nothing can be sent or changed in this room any more: {reason}")]
     Over {
         /// State of the room.
         state: &'static str,

@@ -50,6 +50,9 @@ pub struct ChatRoom {
     /// Number of people who wait for a decision on this device.
     #[serde(default)]
     pub applicants: u64,
+    /// Whether the user is asked to follow a move of the group.
+    #[serde(default)]
+    pub move_offered: bool,
     /// Local number of the message that the draft answers.
     #[serde(default)]
     pub draft_reply_to: Option<u64>,

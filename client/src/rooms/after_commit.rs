@@ -325,7 +325,10 @@ pub(super) async fn report_differences(
         known.filter(|known| known.state == MembershipState::Left).map(|known| known.account).collect();
     // What the founder has missed differs too, although nobody has undone it.
     let missed = decided_rights::missed(tx.vault.db()?, &to.chat).await?;
-    let author = author.filter(|author| missed.is_empty() && snapshots[0].accounts.contains(author));
+    // A plain member only carries over what others have decided.
+    let may_decide = !is_acting || decided.role(&founder) > Role::Member;
+    let author =
+        author.filter(|author| may_decide && missed.is_empty() && snapshots[0].accounts.contains(author));
     for told in room_news(author, &snapshots[0], &snapshots[1], &left).into_iter().filter(is_news) {
         room_events::put(tx, &to.room, author, &told, EventTime::Decided(None)).await?;
     }

@@ -6,6 +6,7 @@ use posthouse_spec::cbor::{Cbor as _, List};
 use posthouse_spec::content::{Count, Gap, MimiContent, Newest};
 use posthouse_spec::limits::MAX_ANCESTORS;
 use posthouse_spec::room::RoomKind;
+use posthouse_spec::slot::SlotKind;
 use posthouse_spec::{Epoch, RoomId};
 
 use super::client_tx::ClientTx;
@@ -16,7 +17,7 @@ use crate::vault::db::sql::SqliteConnection;
 use crate::vault::delivery::missing::MissingRow;
 use crate::vault::delivery::outbox::PendingMessage;
 use crate::vault::delivery::sent_counts::CountedMessage;
-use crate::vault::delivery::{missing, sent_counts};
+use crate::vault::delivery::{missing, sent_counts, slot_state};
 use crate::vault::messages::system_messages::ControlMessage;
 use crate::vault::messages::unattributed::Unattributed;
 use crate::vault::messages::{message, system_messages, undecrypted};
@@ -98,6 +99,10 @@ pub(super) async fn take_marker(
     // Whatever caused the marker may have cost a request or its answer, too.
     missing::ask_again(tx.vault.db()?, &via.current, Some(&message.device)).await?;
     tx.work = true;
+    if via.is_current() && newest.iter().any(|newest| newest.room != via.room) {
+        // The author may have entered this room only now, and has dropped its receipts until then.
+        slot_state::repeat(tx.vault.db()?, &via.room, SlotKind::Receipts).await?;
+    }
     // A newcomer to a successor may have been a member before, and have lost the first invitation. Only the author knows.
     let is_newcomer = !claimed_ancestors::of(tx.vault.db()?, &via.chat).await?.is_empty();
     for newest in newest {

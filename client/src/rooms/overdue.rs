@@ -81,7 +81,10 @@ pub(crate) async fn are_within_reach(context: &Context, id: &RoomId) -> Result<b
 }
 
 /// Checks whether the relay of one of these accounts answers, and still has the account.
-async fn reaches_any(context: &Context, accounts: Vec<(AccountId, Domain)>) -> Result<bool, ClientError> {
+pub(crate) async fn reaches_any(
+    context: &Context,
+    accounts: Vec<(AccountId, Domain)>,
+) -> Result<bool, ClientError> {
     let mut silent = BTreeSet::new();
     for (account, home) in accounts {
         if silent.contains(&home) {

@@ -107,6 +107,15 @@ pub(super) async fn admit(
                 context.signals.want_work();
             }
         }
+        Verdict::ByLeaver => {
+            requests::clear_offered(tx.vault.db()?, &request.room).await?;
+            // With a reason, the group's messages do not wait for the invitation.
+            requests::set_reason(tx.vault.db()?, &request.room, "the inviter needs an admin to come back")
+                .await?;
+            if request.reason.is_none() {
+                context.signals.want_work();
+            }
+        }
         Verdict::Later => requests::clear_offered(tx.vault.db()?, &request.room).await?,
         Verdict::Unrelated | Verdict::Return(_) => {
             // Not even a contact's room is joined without a question: it looks like a group that the user knows, or has left.

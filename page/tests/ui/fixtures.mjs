@@ -32,6 +32,7 @@ export const chat = (key, fields = {}) => ({
   listed: true,
   mentions: 0,
   applicants: 0,
+  move_offered: false,
   failed: 0,
   ...fields,
 });

@@ -144,6 +144,7 @@ export default {
   'chats.filter.groups': 'Gruppen',
   'chats.filter.unread': 'Ungelesen',
   'chats.mentioned': 'Sie werden erwähnt',
+  'chats.move-offered': 'Fragt, ob Sie einem Umzug folgen',
   'chats.muted': 'Stummgeschaltet',
   'chats.muted.until': 'Stumm bis {time}',
   'chats.none': 'Noch keine Chats',

@@ -139,6 +139,7 @@ export default {
   'chats.filter.groups': 'Groups',
   'chats.filter.unread': 'Unread',
   'chats.mentioned': 'You are mentioned',
+  'chats.move-offered': 'Asks you to follow a move',
   'chats.muted': 'Muted',
   'chats.muted.until': 'Muted until {time}',
   'chats.none': 'No chats yet',

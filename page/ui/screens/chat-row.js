@@ -97,6 +97,7 @@ function marks(chat) {
     chat.pinned && iconMark('pin', t('chats.pinned')),
     chat.last?.progress === 'waiting' && iconMark('clock', t('state.waiting')),
     failedMark(chat.failed),
+    chat.move_offered && iconMark('warning', t('chats.move-offered')),
     applicants > 0 &&
       mark('badge applicants', t('applicants.count', {n: applicants}), [icon('person-add'), applicants]),
     chat.mentions > 0 && mark('badge round', t('chats.mentioned'), '@'),

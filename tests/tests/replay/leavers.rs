@@ -467,3 +467,90 @@ fn a_plain_member_who_acts_as_an_owner_adds_nobody_for_a_team() {
         world.all_hear_each_other("olga cara finn adam", &group).await;
     });
 }
+
+/// Eve is suspended, and moves her account while the others go on writing.
+async fn let_eve_leave(world: &mut World, role: &str) -> RoomId {
+    world.add_relay("a", true).await;
+    world.add_relay("b", false).await;
+    world.add_people("alice@a bob@a eve@a").await;
+    let group = world.group("alice", "bob eve").await;
+    if role != "member" {
+        world.change("alice", &group, role, "eve").await;
+    }
+    world.all_hear_each_other("alice bob eve", &group).await;
+    world.operate("a", "accounts suspend eve").await;
+    world.move_account("eve", "b").await.expect("the account is hers");
+    world.wait(60).await;
+    group
+}
+
+#[test]
+fn no_plain_member_can_give_a_group_back_to_a_suspended_owner() {
+    story(async |world| {
+        let group = let_eve_leave(world, "owner").await;
+        assert!(world["bob"].client.follow_room(&group, None).await.is_err());
+        for text in world.all_hear_each_other("alice bob", &group).await {
+            world.never_gets("eve", &text).await;
+        }
+        for name in ["alice", "bob"] {
+            assert_eq!(world[name].client.room(&group).await.expect("the group").hub.as_str(), "a.localhost");
+            assert_eq!(world[name].count_lines(&Conversation::Room(group), "invites you").await, 0);
+        }
+        world.change("alice", &group, "add", "eve").await;
+        // Bob follows only after Alice's commit, so Eve has no right to this text.
+        let chat = Conversation::Room(group);
+        world.say("bob", &chat, "just too early").await;
+        world.wait(60).await;
+        let sent = world["bob"].find(&chat, "just too early").await.expect("his own message");
+        assert_eq!(
+            (sent.state, world["bob"].receivers(&sent).await),
+            (MessageState::Accepted, vec![world["alice"].account])
+        );
+        world.all_hear_each_other("alice bob eve", &group).await;
+    });
+}
+
+#[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
+fn a_suspended_owner_who_is_removed_first_comes_back_as_a_plain_member() {
+    story(async |world| {
+        let group = let_eve_leave(world, "owner").await;
+        for change in ["member", "remove", "add"] {
+            world.change("alice", &group, change, "eve").await;
+            world.wait(30).await;
+        }
+        world.joins("eve", &group).await;
+        world.all_see("alice bob eve", &group, "alice:owner bob:member eve:member").await;
+        world.all_hear_each_other("alice bob eve", &group).await;
+        assert_eq!(world["bob"].client.room(&group).await.expect("the group").hub.as_str(), "a.localhost");
+    });
+}
+
+#[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
+fn a_plain_member_who_waits_for_readmission_cannot_move_a_working_group() {
+    story(async |world| {
+        let group = let_eve_leave(world, "member").await;
+        let refusal = world["eve"].client.move_room(&group).await.expect_err("the hub works");
+        assert!(refusal.to_string().contains("its hub a.localhost works"), "{refusal}");
+        world.relay("a").kill().await;
+        world.wait(60).await;
+        world.move_group("eve", &group).await;
+    });
+}
+
+#[test]
+fn a_readmitted_leaver_gets_nothing_from_the_time_of_waiting() {
+    story(async |world| {
+        let group = let_eve_leave(world, "member").await;
+        let chat = Conversation::Room(group);
+        world.change("alice", &group, "admin", "bob").await;
+        world.say("alice", &chat, "salaries").await;
+        world.say("bob", &chat, "bonuses").await;
+        world.change("alice", &group, "add", "eve").await;
+        world.all_hear_each_other("alice bob eve", &group).await;
+        for text in ["salaries", "bonuses"] {
+            world.never_gets("eve", text).await;
+        }
+    });
+}

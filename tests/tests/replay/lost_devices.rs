@@ -324,3 +324,19 @@ fn a_device_whose_backup_has_the_old_messages_sees_no_loss() {
         }
     });
 }
+
+#[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
+fn a_recovered_device_shows_a_loss_although_the_author_has_cleared_the_chat() {
+    story(async |world| {
+        world.add_people("olga@a bob@a").await;
+        let group = world.group("olga", "bob").await;
+        let chat = Conversation::Room(group);
+        world.offline("bob").await;
+        world.say("olga", &chat, "for the lost phone").await;
+        world["olga"].client.clear_chat(&chat, false).await.expect("her chat");
+        world.recover("phone", "bob", OldDevices::Revoke).await;
+        let is_told = async || count_losses(world, &chat).await == 1;
+        world.until("the new device shows the loss", is_told).await;
+    });
+}

@@ -64,6 +64,29 @@ fn a_change_that_is_overtaken_on_its_way_has_its_line() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
+fn the_former_room_shows_although_the_new_hub_has_lost_its_ordering_key() {
+    story(async |world| {
+        world.add_people("olga@a adam@b bob@c").await;
+        let group = world.group("olga", "adam bob").await;
+        world.change("olga", &group, "admin", "adam").await;
+        world.all_hear_each_other("olga adam bob", &group).await;
+        world.offline("bob").await;
+        world.relay("b").back_up().await;
+        world.operate("b", "keys rotate ordering").await;
+        world.offline("olga").await;
+        world.move_group("adam", &group).await;
+        world.wait(60).await;
+        world.offline("adam").await;
+        world.relay("b").restore().await;
+        world.online("bob").await;
+        world.say("bob", &Conversation::Room(group), "still here").await;
+        world.online("olga").await;
+        world.all_hear_each_other("olga bob", &group).await;
+    });
+}
+
+#[test]
 fn short_syncs_show_the_former_room_although_the_movers_relay_is_frozen() {
     story(async |world| {
         world.add_people("olga@a adam@b bob@c cara@c").await;

@@ -113,3 +113,32 @@ fn the_ten_minutes_begin_for_each_member_when_they_write() {
         world.all_hear_each_other("bob dave", &group).await;
     });
 }
+
+#[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
+fn a_member_is_asked_about_a_ban_that_the_second_mover_has_not_made() {
+    story(async |world| {
+        world.add_people("olga@a bob@a eve@a cara@b").await;
+        let group = world.group("olga", "bob eve cara").await;
+        let chat = Conversation::Room(group);
+        world.cut("a", "b");
+        world.move_group("olga", &group).await;
+        world.wait(60).await;
+        world.change("olga", &group, "ban", "eve").await;
+        world.wait(60).await;
+        world.offline("olga").await;
+        world.restore_links();
+        world.wait(600).await;
+        world.say("cara", &chat, "is anybody there?").await;
+        let is_marked = async || {
+            let listed = world["cara"].client.chat_rooms(Some(&chat)).await.expect("her chats");
+            listed.iter().any(|room| room.move_offered)
+        };
+        world.until("her list of chats shows the question", is_marked).await;
+        world["cara"].client.follow_room(&group, None).await.expect("she is asked");
+        world.all_hear_each_other("bob cara", &group).await;
+        assert!(!is_marked().await);
+        assert_eq!(world["cara"].count_lines(&chat, "banned eve").await, 1);
+        assert_eq!(world["cara"].count_lines(&chat, "bob@a.localhost banned").await, 0);
+    });
+}

@@ -119,7 +119,7 @@ fn line(entry: Entry<'_>, is_marked: bool, theme: Theme, now: Millis, width: u16
 
 /// Returns what stands behind the name of a chat. What needs the user takes the place of the time.
 fn marks(chat: &Chat, style: Style, theme: Theme, now: Millis) -> Vec<Span<'static>> {
-    let needs_user = chat.failed > 0 || chat.applicants > 0;
+    let needs_user = chat.failed > 0 || chat.applicants > 0 || chat.move_offered;
     let time = chat.last.as_ref().filter(|_| !needs_user).map(|last| short_time(last.time, now));
     let count = match (chat.unread, chat.marked_unread) {
         (0, true) => Some(("unread".to_owned(), style)),
@@ -129,6 +129,7 @@ fn marks(chat: &Chat, style: Style, theme: Theme, now: Millis) -> Vec<Span<'stat
     let marks = [
         (chat.failed > 0).then(|| ("failed".to_owned(), theme.colour(Color::Red))),
         (chat.applicants > 0).then(|| (format!("+{}?", chat.applicants), theme.colour(Color::Yellow))),
+        chat.move_offered.then(|| ("moved?".to_owned(), theme.colour(Color::Yellow))),
         (chat.mentions > 0)
             .then(|| ("@".to_owned(), theme.colour(Color::Yellow).add_modifier(Modifier::BOLD))),
         count,

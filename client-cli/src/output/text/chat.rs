@@ -35,6 +35,7 @@ fn remarks(chat: &Chat, style: Style) -> Vec<String> {
         counted(chat.unread, "unread", "unread"),
         counted(chat.mentions, "mentions you", "mention you"),
         counted(chat.applicants, "wants to join", "want to join"),
+        chat.move_offered.then(|| "asks you to follow a move".to_owned()),
     ];
     let waits = chat.last.as_ref().is_some_and(|last| last.progress == Some(Progress::Waiting));
     let is_in_use = matches!(chat.state, RoomState::Active | RoomState::Founding);

@@ -11,6 +11,7 @@ use posthouse_spec::{DeviceId, Epoch, MessageId, Millis, RoomId};
 use crate::error::VaultError;
 use crate::vault::db::columns::{id, int, number, optional_id};
 use crate::vault::db::sql::{self, SqliteConnection, SqliteRow};
+use crate::vault::people::{contacts, suspensions};
 
 /// Time for which a loss can be found, milliseconds: a year. The messages themselves are repeated only within the retention.
 pub(crate) const COUNTS_KEPT_MS: u64 = 365 * 24 * 60 * 60 * 1_000;
@@ -199,7 +200,7 @@ pub(crate) async fn contents(
 /// A message in a gap that is not sent again.
 pub(crate) struct Omitted {
     pub(crate) local: u64,
-    /// Its id, if it is a text that the history still shows.
+    /// Its id, if it is a text, or may have been one before it left the history.
     pub(crate) text: Option<MessageId>,
     pub(crate) meant_for: MeantFor,
     /// Whether it has a file to be seen once, and would otherwise be sent again.
@@ -224,7 +225,7 @@ pub(crate) async fn omitted(
     now: Millis,
 ) -> Result<Vec<Omitted>, VaultError> {
     let rows = sql::query(concat!(
-        "SELECT s.local, s.seq, iif(m.kind = 'text' AND m.content IS NOT NULL, s.id, NULL) AS text,
+        "SELECT s.local, s.seq, iif(m.kind = 'text' OR m.content IS NULL, s.id, NULL) AS text,
              s.seq > ?4 AND s.sealed >= ?5 AND m.content IS NOT NULL AS is_withheld
          FROM sent_counts s LEFT JOIN messages m ON m.local = s.local
          WHERE s.room = ?1 AND s.count BETWEEN ?2 AND ?3
@@ -255,12 +256,20 @@ pub(crate) async fn omitted(
     rows.fetch_all(db).await?.iter().map(read).collect()
 }
 
-/// Lets the devices of a room ask for what is sent from now on.
+/// Lets the devices of a room ask for what is sent from now on. Somebody who has moved during a suspension keeps their leaves until they
+/// are readmitted, but not this right.
 pub(crate) async fn add_audience(db: &mut SqliteConnection, room: &RoomId) -> Result<(), VaultError> {
     sql::query(
         "INSERT OR IGNORE INTO audience SELECT conversation, device, (SELECT coalesce(max(seq), 0) FROM sent_counts)
          FROM stays JOIN rooms USING (room) WHERE room = ?",
-    ).bind(room.as_bytes().as_slice()).execute(db).await?;
+    ).bind(room.as_bytes().as_slice()).execute(&mut *db).await?;
+    for (account, relay) in suspensions::in_room(db, room).await? {
+        if let Some(contact) = contacts::by_account(db, &account).await?
+            && *contact.account.home() != relay
+        {
+            remove_audience(db, Some(room), &contact.account).await?;
+        }
+    }
     Ok(())
 }
 

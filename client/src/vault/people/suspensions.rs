@@ -1,9 +1,9 @@
 //! Table of the accounts that a relay with a directory has suspended. An account that moves away meanwhile stays in it.
 
-use posthouse_spec::{AccountId, Domain};
+use posthouse_spec::{AccountId, Domain, RoomId};
 
 use crate::error::VaultError;
-use crate::vault::db::columns::name;
+use crate::vault::db::columns::{id, name};
 use crate::vault::db::sql::{self, SqliteConnection};
 
 /// Stores what a relay says about one of its accounts. It cannot end or replace the suspension by another relay.
@@ -29,4 +29,16 @@ pub(crate) async fn relay(
     let row =
         sql::query("SELECT relay FROM suspensions WHERE account = ?").bind(account.as_bytes().as_slice());
     row.fetch_optional(db).await?.map(|row| name(&row, "relay")).transpose()
+}
+
+/// Returns the members of a room whose relay there has suspended them, each with that relay.
+pub(crate) async fn in_room(
+    db: &mut SqliteConnection,
+    room: &RoomId,
+) -> Result<Vec<(AccountId, Domain)>, VaultError> {
+    let rows = sql::query(
+        "SELECT s.* FROM members m CROSS JOIN suspensions s ON s.account = m.account AND s.relay = m.home WHERE m.room = ?",
+    );
+    let rows = rows.bind(room.as_bytes().as_slice()).fetch_all(db).await?;
+    rows.iter().map(|row| Ok((id(row, "account", AccountId::from_slice)?, name(row, "relay")?))).collect()
 }

@@ -27,6 +27,7 @@ pub(crate) struct ChatRow {
     pub(crate) answered: bool,
     pub(crate) mentions: u64,
     pub(crate) applicants: u64,
+    pub(crate) move_offered: bool,
     pub(crate) draft_reply_to: Option<u64>,
 }
 
@@ -56,6 +57,9 @@ macro_rules! select {
                  ELSE EXISTS (SELECT 1 FROM messages m WHERE m.room = rooms.room AND +m.account = rooms.peer) END AS answered,
              (SELECT count(*) FROM messages m WHERE m.room = rooms.room AND m.unread = 1 AND m.mentioned = 1) AS mentions,
              (SELECT count(*) FROM applicants a WHERE a.room = coalesce(rooms.current, rooms.room) AND a.state = 'asking') AS applicants,
+             EXISTS (SELECT 1 FROM requests q CROSS JOIN rooms p ON p.room = q.continues
+                 WHERE q.continues IS NOT NULL AND q.standing <> 'blocked' AND q.offered IS NOT NULL AND q.consented = 0
+                     AND coalesce(p.chat, p.room) = rooms.room) AS move_offered,
              (SELECT m.local FROM records r CROSS JOIN messages m ON m.id = unhex(r.value ->> '$')
                  WHERE r.name = 'draft-reply/' || lower(hex(coalesce(rooms.peer, rooms.room)))
                      AND m.kind = 'text' AND m.deleted IS NULL) AS draft_reply_to
@@ -140,6 +144,7 @@ fn read(row: &SqliteRow) -> Result<ChatRow, VaultError> {
         answered: number(row, "answered")? == 1,
         mentions: number(row, "mentions")?,
         applicants: number(row, "applicants")?,
+        move_offered: number(row, "move_offered")? == 1,
         draft_reply_to: optional_number(row, "draft_reply_to")?,
     })
 }
