@@ -20,8 +20,8 @@ use crate::rooms::lost_hub::{self, HubState};
 use crate::rooms::offers::Verdict;
 use crate::rooms::own_commit::failed;
 use crate::rooms::successor::Purpose;
+use crate::rooms::{leavers, overdue, readmission, successor, team_rule};
 use crate::rooms::{offers, open_moves, owners, switch};
-use crate::rooms::{overdue, readmission, successor, team_rule};
 use crate::vault::db::sql::SqliteConnection;
 use crate::vault::people::requests::Answer;
 use crate::vault::people::suspensions;
@@ -49,6 +49,12 @@ impl Client {
             .map(|context| context.role(&self.0.owner.account.id()));
         let takes_over = takes_over(reader.db()?, &row, &self.0.owner.account.id()).await?;
         drop(reader);
+        if let Some(relay) = Box::pin(leavers::own_suspension(&self.0, &row.room)).await? {
+            let why = format!(
+                "{relay} has suspended your account, so an admin of the group must add your new address first"
+            );
+            return Err(failed("move the group", &why));
+        }
         if role == Some(Role::Member) && !takes_over && Box::pin(self.hub_works(&row)).await? {
             return Err(failed(
                 "move the group",
@@ -144,7 +150,9 @@ impl Client {
         }
         for (request, _) in &offers {
             let succession = match offers::judge(&mut tx, request, &BTreeSet::new()).await? {
-                Verdict::Ask(succession, _) | Verdict::Follow(succession) => succession,
+                Verdict::Ask(succession, _)
+                | Verdict::ByLeaver(succession, _)
+                | Verdict::Follow(succession) => succession,
                 Verdict::Later => return Err(failed(doing, &"this device is still catching up: try again")),
                 // The commits by which the members have entered were dropped, so a member has to invite this device again.
                 Verdict::Outsiders(_) if request.answer == Answer::Blocked => {

@@ -10,7 +10,7 @@ pub enum RoomFault {
     #[error("there is no group {0} in this vault: see `rooms`")]
     Unknown(RoomId),
     /// The room is closed for this device.
-    #[error("nothing can be sent or changed in this room any more: {reason}")]
+    #[error("nothing can be sent or changed in this room: {reason}")]
     Over {
         /// State of the room.
         state: &'static str,

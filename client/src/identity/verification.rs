@@ -294,6 +294,20 @@ async fn note_standing(
     Ok(())
 }
 
+/// Checks whether a relay that this account has left says that it has suspended it. A relay that does not answer says nothing.
+pub(crate) async fn has_suspended_own(context: &Context, former: &Domain) -> bool {
+    let path = format!("/v1/accounts/{}?home={former}", context.owner.account.id());
+    let asked = context.relay.ask::<AccountResponse>(
+        &context.owner,
+        "ask the former relay",
+        Method::GET,
+        &path,
+        NOTHING,
+    );
+    let Ok(Ok(answer)) = timeout(FORMER_HOME_TIMEOUT, asked).await else { return false };
+    answer.record.read().is_ok_and(|record: AccountRecord| record.suspended.is_some())
+}
+
 /// Result of looking up an account by its id.
 pub(crate) struct FoundAccount {
     /// The verified account.

@@ -43,6 +43,7 @@ pub(crate) mod join;
 pub(crate) mod key_packages;
 pub(crate) mod large_picture;
 pub(crate) mod leaf_renewal;
+pub(crate) mod leavers;
 pub(crate) mod leaving;
 pub(crate) mod lineage;
 pub(crate) mod lost_hub;

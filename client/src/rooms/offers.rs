@@ -14,13 +14,13 @@ use posthouse_spec::{AccountId, Domain, RoomId};
 use super::client_tx::ClientTx;
 use super::membership::recovered;
 use super::succession_rules::GroupState;
-use super::{devices, lineage, owners, returns, succession_rules, team_rule, welcome};
+use super::{devices, leavers, lineage, owners, returns, succession_rules, team_rule, welcome};
 use crate::error::ClientError;
 use crate::model::room_summary::RoomState;
 use crate::vault::account::{own_move, records};
 use crate::vault::messages::deferred;
+use crate::vault::people::requests;
 use crate::vault::people::requests::{Answer, RequestRow};
-use crate::vault::people::{requests, suspensions};
 use crate::vault::rooms::room::RoomRow;
 use crate::vault::rooms::successors::Succession;
 use crate::vault::rooms::{memberships, room, roster_checks, successors};
@@ -41,8 +41,8 @@ pub(crate) enum Verdict {
     /// Only these accounts have entered its room, and none of them as a member of the group. It is kept, because this device may yet learn
     /// that they were added again.
     Outsiders(BTreeSet<AccountId>),
-    /// The inviter has moved during a suspension. It is kept, because an admin may readmit them.
-    ByLeaver,
+    /// The inviter has moved while this relay had suspended them. The user is asked only if that relay does not answer.
+    ByLeaver(Succession, Domain),
     /// It cannot be judged yet, and the user is not asked.
     Later,
     /// It is an invitation like any other.
@@ -127,19 +127,18 @@ pub(crate) async fn judge(
     if is_own && is_active && is_vouched {
         return Ok(Verdict::Follow(succession));
     }
-    // If this account has had to leave that relay too, no admin may be left to readmit anybody.
-    let is_by_leaver = current.state == RoomState::Active
-        && suspensions::relay(tx.vault.db()?, &founder).await?.is_some_and(|relay| relay != inviter.home)
-        && owners::has_left(tx, &current, &founder, &inviter.home).await?;
+    let suspended_at = leavers::suspension_of(tx, &current, &inviter).await?;
     Ok(match doubts(tx, &current, &previous, (room, role.filter(|_| is_vouched)), absent).await? {
         None => Verdict::Follow(succession),
-        Some(_) if is_by_leaver => Verdict::ByLeaver,
         Some(_)
             if successors::would_lose(tx.vault.db()?, &current.room, request.room, &succession).await? =>
         {
             returns::unconfirmed(tx, &current).await?.map_or(Verdict::Lost, |_| Verdict::Return(succession))
         }
-        Some(members) => Verdict::Ask(succession, members),
+        Some(members) => match suspended_at {
+            Some(relay) => Verdict::ByLeaver(succession, relay),
+            None => Verdict::Ask(succession, members),
+        },
     })
 }
 
@@ -333,7 +332,13 @@ async fn doubts(
             members: room.members().iter().map(|leaf| leaf.member.account).collect(),
         };
         if let Some(backer) = backer
-            && (backer > Role::Member || !has_leaver(tx, current, &room).await?)
+            && (backer > Role::Member
+                || !leavers::are_among(
+                    tx,
+                    current,
+                    room.members().into_iter().map(|leaf| leaf.member).collect(),
+                )
+                .await?)
         {
             // A device from a backup has no state by which to judge. It has asked the members for this successor.
             if is_new_device && theirs.context.role(&tx.owner.account.id()) == Role::Owner
@@ -357,17 +362,6 @@ async fn doubts(
             backer = backer.max(role_of(tx, current, previous, by).await?);
         }
     }
-}
-
-/// Checks whether a successor contains somebody who has left the organisation. Only an admin can readmit them.
-async fn has_leaver(tx: &mut ClientTx<'_>, current: &RoomRow, room: &Observer) -> Result<bool, ClientError> {
-    let own = tx.owner.account.id();
-    for leaf in room.members().into_iter().map(|leaf| leaf.member) {
-        if leaf.account != own && owners::has_left(tx, current, &leaf.account, &leaf.home).await? {
-            return Ok(true);
-        }
-    }
-    Ok(false)
 }
 
 /// Returns the role with which a leaf backs a successor, or `None` if its word does not count.

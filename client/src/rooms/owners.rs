@@ -18,7 +18,7 @@ use crate::vault::rooms::room::RoomRow;
 use crate::vault::rooms::successors::Succession;
 use crate::vault::rooms::teams::Tie;
 use crate::vault::rooms::{
-    awaited_members, changes, contexts, members, memberships, movers, room, successors, teams,
+    awaited_members, changes, contexts, members, memberships, room, successors, teams,
 };
 
 /// Minimum time between two attempts to step down, milliseconds.
@@ -140,10 +140,8 @@ pub(crate) async fn has_left(
     at: &Domain,
 ) -> Result<bool, VaultError> {
     let home = members::find(tx.vault.db()?, &room.room, account).await?.map(|member| member.home);
-    if home.as_ref() == Some(at)
-        || movers::find(tx.vault.db()?, &room.room, account).await?.approved.as_ref() == Some(at)
-    {
-        // They have not moved, or were readmitted. No commit can readmit an owner who has founded a successor, so the user's word counts.
+    if home.as_ref() == Some(at) {
+        // They have not moved, or were readmitted.
         return Ok(false);
     }
     let awaited = awaited_members::find(tx.vault.db()?, &room.chat, account).await?;

@@ -265,6 +265,14 @@ async fn prepare_add(
     {
         return Ok(Prepared::Waiting("they are being invited".to_owned()));
     }
+    if there
+        && agreed.as_ref().is_some_and(|agreed| agreed.role(&own) < Role::Admin)
+        && movers::find(context.vault.read().await?.db()?, &room.room, &account).await?.held
+    {
+        return Ok(Prepared::Refused(
+            "they have moved, and only an admin can add their new address".to_owned(),
+        ));
+    }
     if there || agreed.as_ref().is_some_and(|agreed| agreed.is_banned(&account)) {
         return Ok(Prepared::Ready);
     }

@@ -83,7 +83,9 @@ async fn switch(
     let context = contexts::newest(tx.vault.db()?, &to.room).await?;
     let is_inherited = !has_lost
         && context.as_ref().is_some_and(|context| context.owners.len() == 1)
-        && owners::are_gone(tx.vault.db()?, from).await?;
+        && owners::are_gone(tx.vault.db()?, from).await?
+        && contexts::newest(tx.vault.db()?, &from.room).await?.map(|before| before.owners)
+            != context.as_ref().map(|now| now.owners.clone());
     lift_lost_removals(tx, from, to).await?;
     if roster_checks::find_suspect(tx.vault.db()?, &from.room).await?.is_some() {
         deferred::clear(tx.vault.db()?, &from.room).await?;

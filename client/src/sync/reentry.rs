@@ -14,7 +14,7 @@ use crate::rooms::client_tx::ClientTx;
 use crate::rooms::direct_room::DirectRoomOutcome;
 use crate::rooms::lost_hub::{self, HubState};
 use crate::rooms::successor::Purpose;
-use crate::rooms::{devices, direct_room, moved_accounts, overdue, owners, successor};
+use crate::rooms::{devices, direct_room, leavers, moved_accounts, overdue, owners, successor};
 use crate::vault::delivery::sent_counts::{self, Marker};
 use crate::vault::people::contacts::{Contact, Relationship};
 use crate::vault::people::{contacts, deleted_accounts, former_aliases, requests};
@@ -50,6 +50,9 @@ pub(super) async fn attempt(
     let Some(room) = room::by_id(context.vault.read().await?.db()?, &entry.room).await? else {
         return Ok(());
     };
+    if entry.founds && room.state == RoomState::Broken {
+        entry.founds = Box::pin(leavers::own_suspension(context, &room.room)).await?.is_none();
+    }
     let tried = match &room.peer {
         Some(peer) => renew_direct(context, emitter, peer).await,
         None => enter_group(context, emitter, &entry).await,

@@ -52,6 +52,17 @@ pub(super) async fn admit(
         tx = ClientTx::begin(context).await?;
         verdict = offers::judge(&mut tx, request, &absent).await?;
     }
+    if let Verdict::ByLeaver(_, relay) = &verdict {
+        tx.commit().await?;
+        let is_silent =
+            !absent(context, &BTreeMap::from([(request.account, relay.clone())])).await.is_empty();
+        tx = ClientTx::begin(context).await?;
+        verdict = match offers::judge(&mut tx, request, &BTreeSet::new()).await? {
+            // The suspension may have ended long ago, and people must be able to leave a dead relay.
+            Verdict::ByLeaver(succession, _) if is_silent => Verdict::Ask(succession, BTreeMap::new()),
+            verdict => verdict,
+        };
+    }
     // The user may have declined it meanwhile.
     if requests::by_room(tx.vault.db()?, &request.room)
         .await?
@@ -107,7 +118,7 @@ pub(super) async fn admit(
                 context.signals.want_work();
             }
         }
-        Verdict::ByLeaver => {
+        Verdict::ByLeaver(..) => {
             requests::clear_offered(tx.vault.db()?, &request.room).await?;
             // With a reason, the group's messages do not wait for the invitation.
             requests::set_reason(tx.vault.db()?, &request.room, "the inviter needs an admin to come back")

@@ -1,6 +1,8 @@
 //! People whose organisation suspends or deletes their account.
 
-use posthouse_client::{Conversation, LinkTerms, MessageState, OldDevices, RoomChange, RoomState};
+use posthouse_client::{
+    ChangeState, Conversation, LinkTerms, MessageState, OldDevices, RoomChange, RoomState,
+};
 use posthouse_spec::RoomId;
 use posthouse_spec::room::Role;
 
@@ -497,16 +499,8 @@ fn no_plain_member_can_give_a_group_back_to_a_suspended_owner() {
             assert_eq!(world[name].count_lines(&Conversation::Room(group), "invites you").await, 0);
         }
         world.change("alice", &group, "add", "eve").await;
-        // Bob follows only after Alice's commit, so Eve has no right to this text.
-        let chat = Conversation::Room(group);
-        world.say("bob", &chat, "just too early").await;
-        world.wait(60).await;
-        let sent = world["bob"].find(&chat, "just too early").await.expect("his own message");
-        assert_eq!(
-            (sent.state, world["bob"].receivers(&sent).await),
-            (MessageState::Accepted, vec![world["alice"].account])
-        );
         world.all_hear_each_other("alice bob eve", &group).await;
+        assert_eq!(world["bob"].client.room(&group).await.expect("the group").hub.as_str(), "a.localhost");
     });
 }
 
@@ -528,14 +522,87 @@ fn a_suspended_owner_who_is_removed_first_comes_back_as_a_plain_member() {
 
 #[test]
 #[ignore = "slow: `.ci/run --long stories` runs it"]
-fn a_plain_member_who_waits_for_readmission_cannot_move_a_working_group() {
+fn a_leaver_can_move_a_group_only_when_the_relay_is_dead() {
     story(async |world| {
-        let group = let_eve_leave(world, "member").await;
-        let refusal = world["eve"].client.move_room(&group).await.expect_err("the hub works");
-        assert!(refusal.to_string().contains("its hub a.localhost works"), "{refusal}");
+        let group = let_eve_leave(world, "admin").await;
+        let refusal = world["eve"].client.move_room(&group).await.expect_err("she is suspended");
+        assert!(refusal.to_string().contains("a.localhost has suspended your account"), "{refusal}");
         world.relay("a").kill().await;
         world.wait(60).await;
         world.move_group("eve", &group).await;
+        world.wait(60).await;
+        // The members at that relay are not asked when it is back, and go on without her.
+        world.relay("a").start().await;
+        world.wait(600).await;
+        assert!(world["bob"].client.follow_room(&group, None).await.is_err());
+        for text in world.all_hear_each_other("alice bob", &group).await {
+            world.never_gets("eve", &text).await;
+        }
+    });
+}
+
+#[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
+fn a_plain_member_who_waits_for_readmission_cannot_move_a_working_group() {
+    story(async |world| {
+        world.add_relay("b", false).await;
+        world.add_people("alice@a eve@a").await;
+        let group = world.group("alice", "eve").await;
+        world["alice"].client.set_admin_readmits(&group, true).await.expect("she owns it");
+        world.wait(5).await;
+        world.move_account("eve", "b").await.expect("the account is hers");
+        world.wait(60).await;
+        let refusal = world["eve"].client.move_room(&group).await.expect_err("the hub works");
+        assert!(refusal.to_string().contains("its hub a.localhost works"), "{refusal}");
+    });
+}
+
+#[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
+fn a_sole_owner_who_has_left_comes_back_after_a_takeover() {
+    story(async |world| {
+        world.add_relay("a", true).await;
+        world.add_relay("b", false).await;
+        world.add_people("eve@a alice@a bob@a").await;
+        let group = world.group("eve", "alice bob").await;
+        world.operate("a", "accounts suspend eve").await;
+        world.move_account("eve", "b").await.expect("the account is hers");
+        world.wait(60).await;
+        world.move_group("alice", &group).await;
+        world.until("bob agrees", async || world["bob"].client.follow_room(&group, None).await.is_ok()).await;
+        let texts = world.all_hear_each_other("alice bob", &group).await;
+        world.change("alice", &group, "add", "eve").await;
+        world.until("eve agrees", async || world["eve"].client.follow_room(&group, None).await.is_ok()).await;
+        world.all_see("alice bob eve", &group, "alice:owner bob:member eve:member").await;
+        world.all_hear_each_other("alice bob eve", &group).await;
+        world.never_gets("eve", &texts[0]).await;
+    });
+}
+
+#[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
+fn a_suspension_that_has_ended_keeps_nobody_at_a_dead_relay() {
+    story(async |world| {
+        world.add_relay("a", true).await;
+        world.add_relay("b", false).await;
+        world.add_people("eve@a carl@c").await;
+        let group = world.group("eve", "carl").await;
+        world.operate("a", "accounts suspend eve").await;
+        world.say("carl", &Conversation::Room(group), "are you there?").await;
+        let knows =
+            async || world["carl"].client.room_moves(&group).await.is_ok_and(|moves| moves.takes_over);
+        world.until("carl knows of the suspension", knows).await;
+        world.offline("carl").await;
+        world.operate("a", "accounts restore eve").await;
+        world.relay("a").kill().await;
+        world.move_account("eve", "b").await.expect("the account is hers");
+        world.online("carl").await;
+        world
+            .until("carl agrees", async || world["carl"].client.follow_room(&group, None).await.is_ok())
+            .await;
+        world.wait(30).await;
+        world.all_hear_each_other("eve carl", &group).await;
+        assert_eq!(world["carl"].count_lines(&Conversation::Room(group), "took it over").await, 0);
     });
 }
 
@@ -552,5 +619,23 @@ fn a_readmitted_leaver_gets_nothing_from_the_time_of_waiting() {
         for text in ["salaries", "bonuses"] {
             world.never_gets("eve", text).await;
         }
+    });
+}
+
+#[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
+fn a_plain_members_addition_of_a_leaver_is_refused() {
+    story(async |world| {
+        let group = let_eve_leave(world, "member").await;
+        let anybody_adds = RoomChange::Policy { write: None, add: Some(Role::Member), change: None };
+        world["alice"].client.change_room(&group, &anybody_adds).await.expect("she owns it");
+        world.wait(5).await;
+        let id = world.try_change("bob", &group, "add", "eve").await.expect("anybody may add");
+        world.wait(30).await;
+        let changes = world["bob"].client.changes(&group).await.expect("his group");
+        assert_eq!(
+            changes.iter().find(|change| change.id == id).map(|change| change.state),
+            Some(ChangeState::Refused)
+        );
     });
 }

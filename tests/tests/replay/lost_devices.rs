@@ -340,3 +340,24 @@ fn a_recovered_device_shows_a_loss_although_the_author_has_cleared_the_chat() {
         world.until("the new device shows the loss", is_told).await;
     });
 }
+
+#[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
+fn a_message_that_has_disappeared_is_no_loss() {
+    story(async |world| {
+        world.add_people("olga@a bob@a").await;
+        let group = world.group("olga", "bob").await;
+        let chat = Conversation::Room(group);
+        world.back_up("bob").await;
+        world["olga"].client.set_timer(&chat, Some(10)).await.expect("her group");
+        world.say("olga", &chat, "for ten seconds").await;
+        world
+            .until("it has disappeared", async || !world["olga"].has_anywhere("for ten seconds").await)
+            .await;
+        world.offline("bob").await;
+        world.recover_from_backup("phone", "bob", OldDevices::Revoke).await;
+        world.joins("phone", &group).await;
+        world.wait(300).await;
+        assert_eq!(count_losses(world, &chat).await, 0);
+    });
+}

@@ -453,3 +453,24 @@ fn reading_the_former_room_marks_nothing_in_an_offered_successor() {
         assert!(world["bob"].find(&chat, "in the successor").await.is_some_and(|message| message.unread));
     });
 }
+
+#[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
+fn a_member_who_follows_late_gets_the_receipts_for_the_former_room() {
+    story(async |world| {
+        world.add_people("olga@a adam@b bob@c cara@c").await;
+        let group = world.group("olga", "adam bob cara").await;
+        let chat = Conversation::Room(group);
+        world.relay("a").kill().await;
+        world.wait(60).await;
+        world.move_group("adam", &group).await;
+        world.wait(60).await;
+        world.say("bob", &chat, "before I follow").await;
+        world.gets("adam", &chat, "before I follow").await;
+        world.wait(60).await;
+        world["bob"].client.follow_room(&group, None).await.expect("he is asked");
+        world.wait(60).await;
+        let sent = world["bob"].find(&chat, "before I follow").await.expect("his own message");
+        assert!(world["bob"].receivers(&sent).await.contains(&world["adam"].account));
+    });
+}

@@ -200,7 +200,7 @@ pub(crate) async fn contents(
 /// A message in a gap that is not sent again.
 pub(crate) struct Omitted {
     pub(crate) local: u64,
-    /// Its id, if it is a text, or may have been one before it left the history.
+    /// Its id, if it is a text, or may have been one before the user deleted it here. A message that has disappeared is no loss.
     pub(crate) text: Option<MessageId>,
     pub(crate) meant_for: MeantFor,
     /// Whether it has a file to be seen once, and would otherwise be sent again.
@@ -225,7 +225,8 @@ pub(crate) async fn omitted(
     now: Millis,
 ) -> Result<Vec<Omitted>, VaultError> {
     let rows = sql::query(concat!(
-        "SELECT s.local, s.seq, iif(m.kind = 'text' OR m.content IS NULL, s.id, NULL) AS text,
+        "SELECT s.local, s.seq,
+             iif(iif(m.content IS NULL, m.local IS NOT NULL AND m.timer IS NULL, m.kind = 'text'), s.id, NULL) AS text,
              s.seq > ?4 AND s.sealed >= ?5 AND m.content IS NOT NULL AS is_withheld
          FROM sent_counts s LEFT JOIN messages m ON m.local = s.local
          WHERE s.room = ?1 AND s.count BETWEEN ?2 AND ?3
