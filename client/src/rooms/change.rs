@@ -108,7 +108,13 @@ async fn run_pass(context: &Context, room: &RoomRow, progress: &mut Progress) ->
             },
         };
         match own_commit::submit(context, &commit).await? {
-            CommitOutcome::Decided(events) => progress.events.extend(events),
+            CommitOutcome::Decided(events) => {
+                progress.events.extend(events);
+                if needs_spent_packages(context, id, &prepared).await? {
+                    context.signals.want_work();
+                    break;
+                }
+            }
             CommitOutcome::Superseded(_) => break,
             CommitOutcome::Refused(error) => {
                 let is_postponed = handle_refusal(context, id, &error, progress).await?;
@@ -121,6 +127,25 @@ async fn run_pass(context: &Context, room: &RoomRow, progress: &mut Progress) ->
         }
     }
     activate_if_ready(context, id).await
+}
+
+/// Checks whether a waiting addition would get key packages that a commit has used already. The person's relay would refuse that
+/// invitation, so the next pass has to claim others.
+async fn needs_spent_packages(
+    context: &Context,
+    id: &RoomId,
+    prepared: &PreparedChanges,
+) -> Result<bool, ClientError> {
+    let mut reader = context.vault.read().await?;
+    for change in changes::in_state(reader.db()?, id, ChangeState::Waiting).await? {
+        if let (RoomChange::Add { .. }, Some(account)) = (&change.change, &change.account)
+            && prepared.packages.contains_key(account)
+            && key_package_claims::find(reader.db()?, Some(id), account).await?.is_none()
+        {
+            return Ok(true);
+        }
+    }
+    Ok(false)
 }
 
 /// Names the relay that the room waits for: its hub, or the own relay on the way there.

@@ -562,3 +562,26 @@ fn a_removal_does_not_overtake_an_addition_that_waits_for_the_persons_relay() {
         world.all_see("olga", &group, "olga:owner").await;
     });
 }
+
+#[test]
+fn two_additions_of_one_person_that_wait_together_get_their_own_key_packages() {
+    story(async |world| {
+        world.add_people("olga@a adam@b dave@c").await;
+        let group = world.group("olga", "adam dave").await;
+        world.change("olga", &group, "admin", "adam").await;
+        world.offline("adam").await;
+        for change in ["remove", "add", "remove", "add"] {
+            world.try_change("adam", &group, change, "dave").await.expect("he is an admin");
+        }
+        world.online("adam").await;
+        for _ in 0..2 {
+            world.wait(60).await;
+            world.joins("dave", &group).await;
+        }
+        assert_eq!(
+            world["olga"].count_lines(&Conversation::Room(group), "adam@b.localhost added dave").await,
+            2
+        );
+        world.all_hear_each_other("olga adam dave", &group).await;
+    });
+}
