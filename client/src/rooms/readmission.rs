@@ -8,8 +8,9 @@ use posthouse_spec::room::{LeaveClaim, Role};
 use posthouse_spec::{AccountId, MessageId, RoomId, Signed};
 
 use super::client_tx::ClientTx;
+use super::devices::Urgency;
 use super::membership::rules::may_remove;
-use super::{owners, room_events};
+use super::{devices, owners, room_events};
 use crate::error::{ClientError, VaultError};
 use crate::model::moving::ChatNotice;
 use crate::vault::db::sql::SqliteConnection;
@@ -17,6 +18,7 @@ use crate::vault::people::account_news;
 use crate::vault::people::account_news::AccountNews;
 use crate::vault::people::suspensions;
 use crate::vault::rooms::facts::{FactRow, Subject};
+use crate::vault::rooms::movers::Mover;
 use crate::vault::rooms::reentries::Reentry;
 use crate::vault::rooms::room::RoomRow;
 use crate::vault::rooms::{contexts, facts, memberships, movers, reentries, room, successors, teams};
@@ -101,10 +103,15 @@ pub(super) async fn renewal(
     room: &RoomId,
     account: &Account,
 ) -> Result<Option<Replacement>, ClientError> {
-    let Some(claim) = movers::find(tx.vault.db()?, room, &account.id()).await?.claim else {
-        let (own, leaves) = (tx.owner.account.id(), forgotten_leaves(tx, room, &account.id()).await?);
-        let may_replace =
-            !leaves.is_empty() && may_remove(tx.vault.room(room)?.0.context(), &own, &account.id());
+    let (id, mover) = (account.id(), movers::find(tx.vault.db()?, room, &account.id()).await?);
+    let Some(claim) = mover.claim.filter(|_| !mover.is_added_again) else {
+        let leaves = if mover.is_added_again {
+            leaves_of(tx, room, &id)?
+        } else {
+            forgotten_leaves(tx, room, &id).await?
+        };
+        let own = tx.owner.account.id();
+        let may_replace = !leaves.is_empty() && may_remove(tx.vault.room(room)?.0.context(), &own, &id);
         return Ok(may_replace.then_some(Replacement { leaves, claim: None }));
     };
     let (own, is_own) = (tx.owner.device.device_id(), account.id() == tx.owner.account.id());
@@ -129,14 +136,26 @@ pub(super) async fn forgotten_leaves(
     if !movers::find(tx.vault.db()?, room, account).await?.is_forgotten {
         return Ok(Vec::new());
     }
+    let leaves = leaves_of(tx, room, account)?;
     let (state, _) = tx.vault.room(room)?;
-    let leaves: Vec<u32> = state
-        .members()
-        .iter()
-        .filter(|leaf| leaf.member.account == *account)
-        .map(|leaf| leaf.member.leaf)
-        .collect();
     Ok(if leaves.iter().any(|leaf| state.has_acted(*leaf)) { Vec::new() } else { leaves })
+}
+
+fn leaves_of(tx: &mut ClientTx<'_>, room: &RoomId, account: &AccountId) -> Result<Vec<u32>, ClientError> {
+    let leaves = tx.vault.room(room)?.0.members().into_iter().map(|leaf| leaf.member);
+    Ok(leaves.filter(|leaf| leaf.account == *account).map(|leaf| leaf.leaf).collect())
+}
+
+/// Plans new leaves for a removed person whom the user has added again while they still had the old ones. A device of theirs that has
+/// heard of the removal has closed the group, and only an invitation opens it.
+pub(crate) async fn invite_again(
+    tx: &mut ClientTx<'_>,
+    room: &RoomId,
+    account: &AccountId,
+) -> Result<(), ClientError> {
+    let mover = Mover { is_added_again: true, ..movers::find(tx.vault.db()?, room, account).await? };
+    movers::put(tx.vault.db()?, room, account, &mover).await?;
+    devices::reconcile(tx, room, account, Urgency::Now).await
 }
 
 /// Plans a successor for an owner whose leaves nobody can replace. `lacks_claim` means that no claim can come, as after a move from

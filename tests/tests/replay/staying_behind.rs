@@ -653,3 +653,74 @@ fn following_a_declined_move_accepts_no_other_request_of_the_mover() {
         assert_eq!(world["tablet"].state(&other).await, Some(RoomState::Left));
     });
 }
+
+#[test]
+fn a_removed_person_who_has_followed_a_plain_member_and_then_moves_the_group_is_told() {
+    story(async |world| {
+        world.add_people("olga@a adam@b bob@b dave@c").await;
+        let group = world.group("olga", "adam bob dave").await;
+        world.change("olga", &group, "admin", "adam").await;
+        world.cut("a", "b");
+        world.move_group("bob", &group).await;
+        world.wait(30).await;
+        world["dave"].client.follow_room(&group, None).await.expect("he is asked");
+        world.wait(10).await;
+        world.offline("bob").await;
+        world.change("olga", &group, "remove", "dave").await;
+        world.wait(30).await;
+        assert_eq!(world["dave"].state(&group).await, Some(RoomState::Active), "he waits for bob's word");
+        world.relay("b").kill().await;
+        world.move_group("dave", &group).await;
+        world
+            .until("dave is told", async || world["dave"].state(&group).await == Some(RoomState::Removed))
+            .await;
+    });
+}
+
+#[test]
+fn a_device_that_has_heard_of_a_removal_comes_back_with_an_addition_that_needs_no_commit() {
+    story(async |world| {
+        world.add_people("olga@a adam@b bob@b cara@a").await;
+        let group = world.group("olga", "adam bob cara").await;
+        // Adam cannot remove another admin, so Bob keeps his leaf in Adam's room.
+        for name in ["adam", "bob"] {
+            world.change("olga", &group, "admin", name).await;
+        }
+        world.move_group("adam", &group).await;
+        world.wait(60).await;
+        world.offline("bob").await;
+        world.cut("a", "b");
+        for name in ["cara", "adam"] {
+            world.move_group(name, &group).await;
+        }
+        world.wait(60).await;
+        world.change("olga", &group, "remove", "bob").await;
+        world.offline("olga").await;
+        world.restore_links();
+        world.wait(60).await;
+        world.online("bob").await;
+        world.wait(30).await;
+        assert_eq!(world["bob"].state(&group).await, Some(RoomState::Removed));
+        world.change("olga", &group, "add", "bob").await;
+        world.online("olga").await;
+        world.joins("bob", &group).await;
+        world.all_hear_each_other("olga adam bob cara", &group).await;
+    });
+}
+
+#[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
+fn two_moves_of_one_person_are_one_question() {
+    story(async |world| {
+        let group = dispute(world).await;
+        world.move_group("adam", &group).await;
+        world.restore_links();
+        world.wait(120).await;
+        world.move_group("adam", &group).await;
+        world.wait(60).await;
+        assert_eq!(world["cara"].count_lines(&Conversation::Room(group), "invites you").await, 2);
+        assert_eq!(world["cara"].client.room_moves(&group).await.expect("the group").offers.len(), 1);
+        world["cara"].client.follow_room(&group, None).await.expect("she is asked");
+        world.all_hear_each_other("adam cara", &group).await;
+    });
+}

@@ -88,10 +88,11 @@ async fn check_card(
         return Ok(None);
     };
     let (db, own) = (tx.vault.db()?, tx.owner.account.id());
-    let is_open = |room: &RoomRow| room.is_group() && !room.is_over();
     if sender != own
         && verify(signed, &PublicKey::from(device)).is_ok()
-        && let Some(room) = room::by_id(db, &room).await?.filter(is_open)
+        && let Some(room) = room::by_id(db, &room).await?.filter(RoomRow::is_group)
+        // The sender may know only a former room, which this account's removal has closed here.
+        && room::by_id(db, &room.current).await?.is_some_and(|current| !current.is_over())
         && last_admission(tx, &room, &sender).await? <= time.min(received)
     {
         let counts = if memberships::belongs(tx.vault.db()?, &room, &sender).await? {

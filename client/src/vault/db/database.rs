@@ -67,6 +67,7 @@ const MIGRATIONS: &[(i64, &str, &str)] = &[
     (50, "judging", include_str!("../../../migrations/0050_judging.sql")),
     (51, "overdue", include_str!("../../../migrations/0051_overdue.sql")),
     (52, "judging_time", include_str!("../../../migrations/0052_judging_time.sql")),
+    (53, "added_again", include_str!("../../../migrations/0053_added_again.sql")),
 ];
 
 /// The table of applied migrations, in the format of sqlx, by which earlier versions recognise a newer vault.

@@ -1,4 +1,4 @@
-//! Table of members who have moved to another relay, and whose leaves still name the former one.
+//! Table of members whose leaves have to be replaced, usually because they have moved to another relay.
 
 use posthouse_spec::cbor::Cbor as _;
 use posthouse_spec::room::LeaveClaim;
@@ -20,6 +20,8 @@ pub(crate) struct Mover {
     pub(crate) approved: Option<Domain>,
     /// Whether their relay has lost the room, and with it their invitation.
     pub(crate) is_forgotten: bool,
+    /// Whether the user has added them after a removal that no commit had carried out yet.
+    pub(crate) is_added_again: bool,
 }
 
 pub(crate) async fn find(
@@ -37,6 +39,7 @@ pub(crate) async fn find(
         held: number(&row, "held")? == 1,
         approved: optional_name(&row, "approved")?,
         is_forgotten: number(&row, "is_forgotten")? == 1,
+        is_added_again: number(&row, "is_added_again")? == 1,
     })
 }
 
@@ -46,7 +49,7 @@ pub(crate) async fn put(
     account: &AccountId,
     mover: &Mover,
 ) -> Result<(), VaultError> {
-    sql::query("INSERT OR REPLACE INTO movers VALUES (?, ?, ?, ?, ?, ?, ?)")
+    sql::query("INSERT OR REPLACE INTO movers VALUES (?, ?, ?, ?, ?, ?, ?, ?)")
         .bind(room.as_bytes().as_slice())
         .bind(account.as_bytes().as_slice())
         .bind(mover.claim.as_ref().map(Signed::to_cbor))
@@ -54,6 +57,7 @@ pub(crate) async fn put(
         .bind(mover.held)
         .bind(mover.approved.as_ref().map(Domain::as_str))
         .bind(mover.is_forgotten)
+        .bind(mover.is_added_again)
         .execute(db)
         .await?;
     Ok(())
