@@ -125,7 +125,7 @@ fn waiting(details: &RoomDetails, style: Style) -> Vec<String> {
             {
                 *newcomers.entry(status.reason.as_deref()).or_default() += 1;
             }
-            _ => lines.push(format!("  {}", change(status, style))),
+            _ => lines.push(format!("  {}", with_state(&named(&status.change, details), status, style))),
         }
     }
     for (reason, count) in newcomers {
@@ -173,7 +173,21 @@ fn member(member: &RoomMember, style: Style) -> String {
 
 /// Formats a requested change.
 pub(crate) fn change(change: &ChangeStatus, style: Style) -> String {
-    let what = clean(&change.change.to_string());
+    with_state(&change.change.to_string(), change, style)
+}
+
+/// Describes a change with the member's address. Automatic changes name only the account.
+fn named(change: &RoomChange, details: &RoomDetails) -> String {
+    let text = change.to_string();
+    let member = details.people.iter().find(|member| change.about() == Some(Who::Account(member.account)));
+    match member.and_then(|member| Some((member.account, member.alias.as_ref()?))) {
+        Some((account, alias)) => text.replace(&account.to_string(), &alias.to_string()),
+        None => text,
+    }
+}
+
+fn with_state(what: &str, change: &ChangeStatus, style: Style) -> String {
+    let what = clean(what);
     let mut line = match change.state {
         ChangeState::Done => style.dim(&format!("done: {what}")),
         ChangeState::Refused => style.red(&format!("refused: {what}")),
