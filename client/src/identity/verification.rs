@@ -275,13 +275,10 @@ async fn note_standing(
     let is_suspended = if *relay == home {
         is_out(record)
     } else if *fetched.home() != home {
-        let (path, doing) = (format!("/v1/accounts/{id}?home={home}"), "find a member who has moved");
-        let asked = context.relay.ask::<AccountResponse>(&context.owner, doing, Method::GET, &path, NOTHING);
-        match timeout(FORMER_HOME_TIMEOUT, asked).await {
-            Ok(Ok(answer)) => answer.record.read().map_or(was_suspended, |record| is_out(&record)),
-            Ok(Err(error)) if home == *own && error.is_temporary() => return Err(error),
-            Err(_) if home == *own => return Err(context.relay.timed_out(doing, FORMER_HOME_TIMEOUT)),
-            _ => was_suspended,
+        match ask_former_home(context, &id, &home).await {
+            // The refusal may be the former relay's, which must not be able to hide the move.
+            Err(ClientError::Refused { .. }) if home != *own => was_suspended,
+            answer => answer?.as_ref().map_or(was_suspended, is_out),
         }
     } else {
         was_suspended
@@ -294,18 +291,23 @@ async fn note_standing(
     Ok(())
 }
 
-/// Checks whether a relay that this account has left says that it has suspended it. A relay that does not answer says nothing.
-pub(crate) async fn has_suspended_own(context: &Context, former: &Domain) -> bool {
-    let path = format!("/v1/accounts/{}?home={former}", context.owner.account.id());
-    let asked = context.relay.ask::<AccountResponse>(
-        &context.owner,
-        "ask the former relay",
-        Method::GET,
-        &path,
-        NOTHING,
-    );
-    let Ok(Ok(answer)) = timeout(FORMER_HOME_TIMEOUT, asked).await else { return false };
-    answer.record.read().is_ok_and(|record: AccountRecord| record.suspended.is_some())
+/// Returns the record that a relay keeps of an account that has left it, or `None` if that relay has none or does not answer. Other
+/// temporary failures are errors, because they can be those of this account's own relay.
+pub(crate) async fn ask_former_home(
+    context: &Context,
+    account: &AccountId,
+    home: &Domain,
+) -> Result<Option<AccountRecord>, ClientError> {
+    let (path, doing) = (format!("/v1/accounts/{account}?home={home}"), "ask an account's former relay");
+    let asked = context.relay.ask::<AccountResponse>(&context.owner, doing, Method::GET, &path, NOTHING);
+    let is_own = *home == context.owner.alias.domain;
+    match timeout(FORMER_HOME_TIMEOUT, asked).await {
+        Ok(Ok(answer)) => Ok(answer.record.read().ok()),
+        Ok(Err(ClientError::Refused { reason: Refusal::RelayUnreachable, .. })) if !is_own => Ok(None),
+        Ok(Err(error)) if error.is_temporary() => Err(error),
+        Err(_) if is_own => Err(context.relay.timed_out(doing, FORMER_HOME_TIMEOUT)),
+        _ => Ok(None),
+    }
 }
 
 /// Result of looking up an account by its id.

@@ -20,11 +20,12 @@ pub(crate) async fn own_suspension(context: &Context, id: &RoomId) -> Result<Opt
     let Some(room) = room::by_id(reader.db()?, id).await? else { return Ok(None) };
     let mut homes = team_rule::homes(reader.db()?, &room).await?;
     drop(reader);
-    let former = homes.remove(&context.owner.account.id());
-    match former.filter(|former| *former != context.owner.alias.domain && !homes.is_empty()) {
-        Some(former) if verification::has_suspended_own(context, &former).await => Ok(Some(former)),
-        _ => Ok(None),
-    }
+    let own = context.owner.account.id();
+    let former =
+        homes.remove(&own).filter(|former| *former != context.owner.alias.domain && !homes.is_empty());
+    let Some(former) = former else { return Ok(None) };
+    let record = verification::ask_former_home(context, &own, &former).await?;
+    Ok(record.and_then(|record| record.suspended).map(|_| former))
 }
 
 /// Returns the relay that has suspended the inviter of a successor, if the user is not to be asked about it. They are once they have

@@ -50,13 +50,16 @@ pub(super) async fn attempt(
     let Some(room) = room::by_id(context.vault.read().await?.db()?, &entry.room).await? else {
         return Ok(());
     };
-    if entry.founds && room.state == RoomState::Broken {
-        entry.founds = Box::pin(leavers::own_suspension(context, &room.room)).await?.is_none();
-    }
-    let tried = match &room.peer {
-        Some(peer) => renew_direct(context, emitter, peer).await,
-        None => enter_group(context, emitter, &entry).await,
+    let tried = async {
+        if let Some(peer) = &room.peer {
+            return renew_direct(context, emitter, peer).await;
+        }
+        if entry.founds && room.state == RoomState::Broken {
+            entry.founds = Box::pin(leavers::own_suspension(context, &room.room)).await?.is_none();
+        }
+        enter_group(context, emitter, &entry).await
     };
+    let tried = tried.await;
     let mut wait = (FIRST_WAIT_MS << entry.attempts.min(16)).min(LONGEST_WAIT_MS);
     let is_done = match tried {
         Err(error @ ClientError::Vault(_)) => return Err(error),

@@ -600,7 +600,6 @@ fn a_suspension_that_has_ended_keeps_nobody_at_a_dead_relay() {
         world
             .until("carl agrees", async || world["carl"].client.follow_room(&group, None).await.is_ok())
             .await;
-        world.wait(30).await;
         world.all_hear_each_other("eve carl", &group).await;
         assert_eq!(world["carl"].count_lines(&Conversation::Room(group), "took it over").await, 0);
     });
@@ -637,5 +636,36 @@ fn a_plain_members_addition_of_a_leaver_is_refused() {
             changes.iter().find(|change| change.id == id).map(|change| change.state),
             Some(ChangeState::Refused)
         );
+    });
+}
+
+#[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
+fn a_plain_member_who_has_missed_a_suspension_cannot_bring_the_leaver_back_unasked() {
+    story(async |world| {
+        world.add_relay("a", true).await;
+        world.add_relay("b", false).await;
+        world.add_people("olga@d eve@a bob@c carl@c").await;
+        let group = world.group("olga", "eve bob carl").await;
+        for name in ["olga", "bob"] {
+            world.offline(name).await;
+        }
+        world.operate("a", "accounts suspend eve").await;
+        world.move_account("eve", "b").await.expect("the account is hers");
+        let waits = async || {
+            world["carl"].client.room_moves(&group).await.is_ok_and(|moves| !moves.movers.is_empty())
+        };
+        world.until("carl knows that she needs an admin", waits).await;
+        for relay in ["a", "d"] {
+            world.relay(relay).kill().await;
+        }
+        world.online("bob").await;
+        world.move_group("bob", &group).await;
+        world.wait(120).await;
+        world["eve"].client.follow_room(&group, None).await.expect("bob has invited her");
+        world.wait(30).await;
+        assert_eq!(world["carl"].client.room_moves(&group).await.expect("the group").offers.len(), 1);
+        world.say("carl", &Conversation::Room(group), "salaries").await;
+        world.never_gets("eve", "salaries").await;
     });
 }

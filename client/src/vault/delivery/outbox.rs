@@ -109,8 +109,8 @@ macro_rules! pending {
 /// gets only the announcement of that. A person whose domain contradicts this account's relay gets nothing.
 /// A note goes to the device room, as soon as that has another device. In a group, all but control messages go to its current room.
 ///
-/// A group waits for the end of the mailbox, and for an admin's invitation to a successor: the former room still has the people who
-/// were removed since.
+/// A group waits for the end of the mailbox, and for an invitation to a successor that is an admin's or that the user has accepted: the
+/// former room still has the people who were removed since.
 pub(crate) async fn sealable(
     db: &mut SqliteConnection,
     limit: u32,
@@ -134,8 +134,8 @@ pub(crate) async fn sealable(
              AND (r.peer IS NULL OR r.peer NOT IN (SELECT account FROM doubted))
              AND (r.kind IN (1, 4) OR ? AND NOT EXISTS (SELECT 1 FROM requests q
                  CROSS JOIN rooms p ON p.room = q.continues CROSS JOIN members o ON o.room = r.room AND o.account = q.account
-                 WHERE q.standing = 'accepted' AND q.offered IS NULL AND q.reason IS NULL AND p.conversation = r.conversation
-                     AND o.role >= ?))
+                 WHERE q.standing = 'accepted' AND q.reason IS NULL AND p.conversation = r.conversation
+                     AND (q.consented = 1 OR q.offered IS NULL AND o.role >= ?)))
          ORDER BY i.local LIMIT +?" )).bind(is_caught_up).bind(int(Role::Admin.code())).bind(limit)
     .fetch_all(db)
     .await?;
