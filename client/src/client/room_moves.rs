@@ -51,7 +51,7 @@ impl Client {
         drop(reader);
         if let Some(relay) = Box::pin(leavers::own_suspension(&self.0, &row.room)).await? {
             let why = format!(
-                "{relay} has suspended your account, so an admin of the group must add your new address first"
+                "{relay} has suspended or deleted your account, so an admin of the group must add your new address first"
             );
             return Err(failed("move the group", &why));
         }

@@ -220,7 +220,7 @@ async fn follow_members(
     if !room.is_group() {
         return Ok(());
     }
-
+    super::leavers::after_commit(tx, room, change).await?;
     // Invitations to successors are judged by the roles and rules.
     tx.work |= before.context != after.context && !requests::to_successors(tx.vault.db()?).await?.is_empty();
     let member = match &change.committer {

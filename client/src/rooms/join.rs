@@ -78,7 +78,9 @@ pub(crate) async fn join(
     // If a device of this account is in the room already, there is no new member.
     let (own, device) = (account.id(), tx.owner.device.device_id());
     let members: Vec<Member> = state.members().into_iter().map(|leaf| leaf.member).collect();
-    let further = members.iter().any(|member| member.account == own && member.device != device);
+    let is_invited = |member: &Member| welcome.invited.iter().any(|invited| invited.device == member.device);
+    let further =
+        members.iter().any(|member| member.account == own && member.device != device && !is_invited(member));
     let replaces_device = replaces_device(tx, request, welcome, chat_before.as_ref(), &members).await?;
     let other = members.iter().map(|member| member.account).find(|member| *member != own);
     let peer = (state.context().kind == RoomKind::Direct).then(|| other.unwrap_or(request.account));

@@ -1,47 +1,185 @@
 //! People who have moved their account while an organisation's relay had suspended it (spec/directory.md, "Leavers"). Its groups stay
 //! with the organisation, so such a person founds no successor, and waits for an admin like any other member.
 
-use posthouse_spec::policy::Member;
-use posthouse_spec::{Domain, RoomId};
+use posthouse_spec::policy::{Change, Member};
+use posthouse_spec::{AccountId, Domain, RoomId};
 
 use super::client_tx::ClientTx;
-use super::{owners, team_rule};
+use super::membership::left_behind;
+use super::{offers, owners, switch, team_rule};
 use crate::context::Context;
-use crate::error::ClientError;
+use crate::error::{ClientError, VaultError};
 use crate::identity::verification;
+use crate::model::event::Event;
 use crate::model::room_summary::RoomState;
-use crate::vault::people::suspensions;
+use crate::vault::db::sql::SqliteConnection;
+use crate::vault::people::{requests, suspensions};
+use crate::vault::rooms::reentries::{self, Reentry};
 use crate::vault::rooms::room::RoomRow;
-use crate::vault::rooms::{movers, room};
+use crate::vault::rooms::successors::{self, Succession};
+use crate::vault::rooms::{members, room, teams};
 
-/// Returns the relay that has suspended this account, if the other members of a group still know the account there.
+/// Returns the relay that has suspended or deleted this account, if the other members of a room still know the account there.
 pub(crate) async fn own_suspension(context: &Context, id: &RoomId) -> Result<Option<Domain>, ClientError> {
-    let mut reader = context.vault.read().await?;
-    let Some(room) = room::by_id(reader.db()?, id).await? else { return Ok(None) };
-    let mut homes = team_rule::homes(reader.db()?, &room).await?;
-    drop(reader);
-    let own = context.owner.account.id();
-    let former =
-        homes.remove(&own).filter(|former| *former != context.owner.alias.domain && !homes.is_empty());
+    let former = former_home(context, context.vault.read().await?.db()?, id).await?;
     let Some(former) = former else { return Ok(None) };
-    let record = verification::ask_former_home(context, &own, &former).await?;
-    Ok(record.and_then(|record| record.suspended).map(|_| former))
+    Ok((is_out_at(context, &context.owner.account.id(), &former).await? == Some(true)).then_some(former))
 }
 
-/// Returns the relay that has suspended the inviter of a successor, if the user is not to be asked about it. They are once they have
-/// readmitted the inviter, or if this device is not in the group either, because then no admin may be left.
+/// Returns this account's home in a room with other members, if the account has moved since.
+async fn former_home(
+    context: &Context,
+    db: &mut SqliteConnection,
+    id: &RoomId,
+) -> Result<Option<Domain>, VaultError> {
+    let chat = room::chat_id(db, id).await?;
+    let members = members::select(db, id, Some(&chat)).await?;
+    let own = members.iter().find(|member| member.row.account == context.owner.account.id());
+    let home = own.map(|own| own.row.home.clone());
+    Ok(home.filter(|home| members.len() > 1 && *home != context.owner.alias.domain))
+}
+
+/// Asks a relay whether it has suspended or deleted an account that has left it. Returns `None` if it does not say.
+async fn is_out_at(
+    context: &Context,
+    account: &AccountId,
+    relay: &Domain,
+) -> Result<Option<bool>, ClientError> {
+    let record = verification::ask_former_home(context, account, relay).await?;
+    Ok(record.map(|record| record.suspended.is_some() || record.deleted.is_some()))
+}
+
+/// Forgets a suspension if the relay says that it has ended. The account's own client hears the same, and then acts as a member.
+pub(crate) async fn refresh(
+    context: &Context,
+    account: &AccountId,
+    relay: &Domain,
+) -> Result<(), ClientError> {
+    if is_out_at(context, account, relay).await? == Some(false) {
+        let mut tx = context.vault.begin().await?;
+        suspensions::set(tx.db()?, account, relay, false).await?;
+        tx.commit().await?;
+    }
+    Ok(())
+}
+
+/// Gives up the successors that this device has founded while the former relay did not answer, if that relay turns out to have suspended
+/// the account. No member would follow them.
+pub(crate) async fn withdraw_moves(context: &Context) -> Result<Vec<Event>, ClientError> {
+    let mut events = Vec::new();
+    if context.owner.account.now().homes().len() < 2 {
+        return Ok(events);
+    }
+    let chats = room::open_chats(context.vault.read().await?.db()?).await?;
+    for chat in chats.iter().filter(|chat| chat.is_group() && chat.first_epoch.0 == 0) {
+        let mut tx = ClientTx::begin(context).await?;
+        let found = unfollowed_move(context, &mut tx, &chat.room).await?;
+        tx.commit().await?;
+        let Some((_, Succession { previous, .. })) = found else { continue };
+        match own_suspension(context, &previous).await {
+            Err(error @ ClientError::Vault(_)) => return Err(error),
+            Ok(Some(_)) => {}
+            _ => continue,
+        }
+        let mut tx = ClientTx::begin(context).await?;
+        // A member may have followed meanwhile.
+        if let Some((id, succession)) = unfollowed_move(context, &mut tx, &chat.room).await? {
+            let now = tx.now;
+            successors::put(tx.vault.db()?, &id, &Succession { abandoned: true, ..succession }, Some(now))
+                .await?;
+            switch::relink(&mut tx, &id).await?;
+            room::set_awaited(tx.vault.db()?, &previous, now).await?;
+            let entry = Reentry { room: previous, claim: None, founds: false, attempts: 0, due: now };
+            reentries::put(tx.vault.db()?, &entry).await?;
+        }
+        events.extend(tx.commit().await?.0);
+        context.signals.want_work();
+    }
+    Ok(events)
+}
+
+/// Returns the first successor that this device has founded since the account's move, if nobody else has entered it or a later one.
+async fn unfollowed_move(
+    context: &Context,
+    tx: &mut ClientTx<'_>,
+    current: &RoomId,
+) -> Result<Option<(RoomId, Succession)>, ClientError> {
+    for id in [vec![*current], successors::followed_from(tx.vault.db()?, current).await?].concat() {
+        let db = tx.vault.db()?;
+        let founded = room::by_id(db, &id).await?.filter(|room| room.first_epoch.0 == 0);
+        let (Some(founded), Some(succession)) = (founded, successors::find(db, &id).await?) else { break };
+        if founded.current != *current || !left_behind::is_alone(tx, &founded).await? {
+            break;
+        }
+        if former_home(context, tx.vault.db()?, &succession.previous).await?.is_some() {
+            return Ok(Some((id, succession)));
+        }
+    }
+    Ok(None)
+}
+
+/// Checks whether the owner of a leaf has left the organisation, in the current room or in the `previous` one that their successor
+/// continues. A readmission to a later room must not bring that successor into force.
+pub(super) async fn has_left(
+    tx: &mut ClientTx<'_>,
+    current: &RoomRow,
+    previous: &RoomId,
+    leaf: &Member,
+) -> Result<bool, ClientError> {
+    let db = tx.vault.db()?;
+    let then = members::find(db, previous, &leaf.account).await?.map(|member| member.home);
+    let suspended = suspensions::relay(db, &leaf.account).await?.filter(|relay| *relay != leaf.home);
+    Ok(suspended.is_some() && suspended == then
+        || owners::has_left(tx, current, &leaf.account, &leaf.home).await?)
+}
+
+/// Returns the relay that has suspended the inviter of a successor, if the user is not to be asked about it. They are if this device is
+/// not in the group either, because then no admin may be left.
 pub(super) async fn suspension_of(
     tx: &mut ClientTx<'_>,
     current: &RoomRow,
+    previous: &RoomId,
     inviter: &Member,
 ) -> Result<Option<Domain>, ClientError> {
-    let (db, Member { account, home, .. }) = (tx.vault.db()?, inviter);
-    let relay = suspensions::relay(db, account).await?.filter(|relay| relay != home);
+    let relay =
+        suspensions::relay(tx.vault.db()?, &inviter.account).await?.filter(|relay| *relay != inviter.home);
     let is_held = relay.is_some()
         && current.state != RoomState::Broken
-        && movers::find(db, &current.room, account).await?.approved.as_ref() != Some(home)
-        && owners::has_left(tx, current, account, home).await?;
+        && has_left(tx, current, previous, inviter).await?;
     Ok(relay.filter(|_| is_held))
+}
+
+/// Handles a commit that gives members leaves at their new home. A leaver's earlier successors must not come into force with the
+/// readmission, and somebody who has left a team's relay counts as added by hand from now on.
+pub(super) async fn after_commit(
+    tx: &mut ClientTx<'_>,
+    room: &RoomRow,
+    change: &Change,
+) -> Result<(), ClientError> {
+    for gone in &change.removes {
+        let account = &gone.account;
+        let Some(added) =
+            change.adds.iter().find(|added| added.account == *account && added.home != gone.home)
+        else {
+            continue;
+        };
+        let db = tx.vault.db()?;
+        if teams::members(db, &room.chat)
+            .await?
+            .get(account)
+            .is_some_and(|member| member.team.0 != added.home)
+        {
+            team_rule::came(tx, room, &[*account]).await?;
+        }
+        if suspensions::relay(tx.vault.db()?, account).await?.as_ref() == Some(&gone.home) {
+            for request in requests::to_successors(tx.vault.db()?).await? {
+                if request.account == *account && request.continues == Some(room.room) {
+                    offers::refuse(tx, &request.room).await?;
+                }
+            }
+        }
+    }
+    Ok(())
 }
 
 /// Checks whether any of a successor's leaves belongs to somebody else who has left the organisation. Only an admin can readmit them.

@@ -127,7 +127,7 @@ pub(crate) async fn judge(
     if is_own && is_active && is_vouched {
         return Ok(Verdict::Follow(succession));
     }
-    let suspended_at = leavers::suspension_of(tx, &current, &inviter).await?;
+    let suspended_at = leavers::suspension_of(tx, &current, &previous, &inviter).await?;
     Ok(match doubts(tx, &current, &previous, (room, role.filter(|_| is_vouched)), absent).await? {
         None => Verdict::Follow(succession),
         Some(_)
@@ -373,7 +373,7 @@ async fn role_of(
 ) -> Result<Option<Role>, ClientError> {
     if !devices::is_active(tx, &leaf.account, &leaf.device).await?
         || !memberships::belongs(tx.vault.db()?, current, &leaf.account).await?
-        || owners::has_left(tx, current, &leaf.account, &leaf.home).await?
+        || leavers::has_left(tx, current, previous, leaf).await?
     {
         return Ok(None);
     }

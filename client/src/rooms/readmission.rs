@@ -159,7 +159,8 @@ pub(crate) async fn invite_again(
 }
 
 /// Plans a successor for an owner whose leaves nobody can replace. `lacks_claim` means that no claim can come, as after a move from
-/// a backup. Otherwise the owner's invitation to this room may have gone to the relay that they have left.
+/// a backup. Otherwise the owner's invitation to this room may have gone to the relay that they have left, or they may have used the
+/// time of waiting for the user's approval to found a successor, and have no claim left.
 pub(super) async fn plan_successor(
     tx: &mut ClientTx<'_>,
     room: &RoomId,
@@ -167,11 +168,12 @@ pub(super) async fn plan_successor(
     lacks_claim: bool,
 ) -> Result<(), ClientError> {
     let is_successor = successors::find(tx.vault.db()?, room).await?.is_some();
+    let is_approved = movers::find(tx.vault.db()?, room, owner).await?.approved.is_some();
     let (state, _) = tx.vault.room(room)?;
     let (role, leaves) = (state.context().role(&tx.owner.account.id()), state.members());
     let has_entered =
         leaves.iter().any(|leaf| leaf.member.account == *owner && state.has_acted(leaf.member.leaf));
-    if lacks_claim || is_successor && (role == Role::Owner || !has_entered) {
+    if lacks_claim || is_approved || is_successor && (role == Role::Owner || !has_entered) {
         let due =
             tx.now.after(founding_delay(role, leaves.len()) + if lacks_claim { 0 } else { CLAIM_WAIT_MS });
         reentries::put(tx.vault.db()?, &Reentry { room: *room, claim: None, founds: true, attempts: 1, due })

@@ -22,7 +22,7 @@ use crate::vault::rooms::room::RoomRow;
 use crate::vault::rooms::roster_checks;
 use crate::vault::rooms::{
     applicants, awaited_members, changes, contexts, decided_rights, foreign_devices, invite_links, members,
-    memberships, profiles, reentries, room, successors,
+    memberships, movers, profiles, reentries, room, successors,
 };
 
 /// Determines the current room of a group again, after a successor was joined or its record has changed.
@@ -117,13 +117,19 @@ async fn switch(
     }
     sent_counts::add_audience(tx.vault.db()?, &to.room).await?;
     receipts::carry_newest(tx.vault.db()?, &from.room, &to.room).await?;
+    movers::carry_approvals(tx.vault.db()?, &from.room, &to.room).await?;
     applicants::move_all(tx.vault.db()?, &from.room, &to.room).await?;
     invite_links::list_again(tx.vault.db()?, Some(&to.chat)).await?;
     end_reentries(tx, from, to).await?;
     let is_merged = succession.as_ref().is_some_and(|succession| succession.keeps_chat);
     let by = succession.filter(|_| !is_withdrawn).map_or(own, |succession| succession.founder);
     // The record of a merged chat names whoever has the first leaf, which a later member may have got.
-    let founder = (is_withdrawn || !is_merged && has_founders_leaf(tx, to, &by)).then_some(by);
+    let is_author = if is_withdrawn {
+        to.state != RoomState::Broken
+    } else {
+        !is_merged && has_founders_leaf(tx, to, &by)
+    };
+    let founder = is_author.then_some(by);
     if let Some(account) =
         context.filter(|_| is_inherited).and_then(|context| context.owners.first().copied())
     {

@@ -19,7 +19,7 @@ use crate::rooms::client_tx::ClientTx;
 use crate::rooms::membership::left_behind;
 use crate::rooms::offers;
 use crate::rooms::offers::Verdict;
-use crate::rooms::{leaving, postponed, readmission, room_events, welcome};
+use crate::rooms::{leavers, leaving, postponed, readmission, room_events, welcome};
 use crate::vault::people::contacts::Relationship;
 use crate::vault::people::requests::{Answer, RequestRow};
 use crate::vault::people::{contacts, requests};
@@ -56,6 +56,9 @@ pub(super) async fn admit(
         tx.commit().await?;
         let is_silent =
             !absent(context, &BTreeMap::from([(request.account, relay.clone())])).await.is_empty();
+        if !is_silent {
+            leavers::refresh(context, &request.account, relay).await?;
+        }
         tx = ClientTx::begin(context).await?;
         verdict = match offers::judge(&mut tx, request, &BTreeSet::new()).await? {
             // The suspension may have ended long ago, and people must be able to leave a dead relay.

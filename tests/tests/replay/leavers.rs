@@ -526,7 +526,10 @@ fn a_leaver_can_move_a_group_only_when_the_relay_is_dead() {
     story(async |world| {
         let group = let_eve_leave(world, "admin").await;
         let refusal = world["eve"].client.move_room(&group).await.expect_err("she is suspended");
-        assert!(refusal.to_string().contains("a.localhost has suspended your account"), "{refusal}");
+        assert!(
+            refusal.to_string().contains("a.localhost has suspended or deleted your account"),
+            "{refusal}"
+        );
         world.relay("a").kill().await;
         world.wait(60).await;
         world.move_group("eve", &group).await;
@@ -667,5 +670,141 @@ fn a_plain_member_who_has_missed_a_suspension_cannot_bring_the_leaver_back_unask
         assert_eq!(world["carl"].client.room_moves(&group).await.expect("the group").offers.len(), 1);
         world.say("carl", &Conversation::Room(group), "salaries").await;
         world.never_gets("eve", "salaries").await;
+    });
+}
+
+/// Lets Eve, an owner, move to b while her relay has suspended her. `alone` makes her the only owner.
+async fn suspend_owner(world: &mut World, alone: bool) -> RoomId {
+    world.add_relay("a", true).await;
+    world.add_relay("b", false).await;
+    world.add_people("eve@a alice@a bob@a").await;
+    let group = world.group("eve", "alice bob").await;
+    if !alone {
+        world.change("eve", &group, "owner", "alice").await;
+    }
+    world.offline("eve").await;
+    world.operate("a", "accounts suspend eve").await;
+    world.wait(30).await;
+    group
+}
+
+/// Moves Eve's account during a short outage of her relay, so that her client continues the group at the new one.
+async fn move_during_outage(world: &mut World, group: &RoomId) {
+    world.relay("a").kill().await;
+    world.move_account("eve", "b").await.expect("the account is hers");
+    world.wait(20).await;
+    assert_eq!(world["eve"].client.room(group).await.expect("the group").hub.as_str(), "b.localhost");
+    world.relay("a").start().await;
+    world.wait(180).await;
+}
+
+async fn stays_at_the_organisation(world: &World, group: &RoomId, roles: &str) {
+    let has_agreed = async || {
+        let _ = world["eve"].client.follow_room(group, None).await;
+        world.accept_all("eve").await;
+        world["eve"].state(group).await == Some(RoomState::Active)
+    };
+    world.until("eve is back", has_agreed).await;
+    world.wait(300).await;
+    world.all_see("alice bob eve", group, roles).await;
+    world.all_hear_each_other("alice bob eve", group).await;
+    for name in ["alice", "bob", "eve"] {
+        assert_eq!(world[name].client.room(group).await.expect("the group").hub.as_str(), "a.localhost");
+    }
+    assert_eq!(world["alice"].count_lines(&Conversation::Room(*group), "invites you").await, 0);
+}
+
+#[test]
+fn a_suspended_owner_who_has_moved_during_an_outage_comes_back_by_readmission() {
+    story(async |world| {
+        let group = suspend_owner(world, false).await;
+        move_during_outage(world, &group).await;
+        assert_eq!(world["eve"].state(&group).await, Some(RoomState::Waiting), "she waits for an admin");
+        world.say("alice", &Conversation::Room(group), "salaries").await;
+        world.change("alice", &group, "add", "eve").await;
+        stays_at_the_organisation(world, &group, "alice:owner bob:member eve:owner").await;
+        world.never_gets("eve", "salaries").await;
+    });
+}
+
+#[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
+fn a_move_during_an_outage_does_not_undo_the_takeover_when_the_former_owner_is_readmitted() {
+    story(async |world| {
+        let group = suspend_owner(world, true).await;
+        move_during_outage(world, &group).await;
+        world.move_group("alice", &group).await;
+        world.until("bob agrees", async || world["bob"].client.follow_room(&group, None).await.is_ok()).await;
+        world.change("alice", &group, "add", "eve").await;
+        stays_at_the_organisation(world, &group, "alice:owner bob:member eve:member").await;
+    });
+}
+
+#[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
+fn a_deleted_owner_who_moves_founds_no_successor() {
+    story(async |world| {
+        let group = suspend_owner(world, true).await;
+        world.operate("a", "accounts delete eve --yes").await;
+        world.move_account("eve", "b").await.expect("the account is hers");
+        world.wait(60).await;
+        world.move_group("alice", &group).await;
+        world.until("bob agrees", async || world["bob"].client.follow_room(&group, None).await.is_ok()).await;
+        world.change("alice", &group, "add", "eve").await;
+        stays_at_the_organisation(world, &group, "alice:owner bob:member eve:member").await;
+    });
+}
+
+#[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
+fn a_deleted_owner_whom_another_one_has_removed_is_told_after_moving() {
+    story(async |world| {
+        let group = suspend_owner(world, false).await;
+        world.operate("a", "accounts delete eve --yes").await;
+        world.all_see("alice", &group, "alice:owner bob:member").await;
+        world.move_account("eve", "b").await.expect("the account is hers");
+        world
+            .until("eve is told", async || world["eve"].state(&group).await == Some(RoomState::Removed))
+            .await;
+    });
+}
+
+#[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
+fn an_owner_whose_suspension_has_ended_after_her_move_can_move_the_group() {
+    story(async |world| {
+        let group = suspend_owner(world, true).await;
+        world.move_account("eve", "b").await.expect("the account is hers");
+        world.wait(60).await;
+        world.say("alice", &Conversation::Room(group), "salaries").await;
+        world.operate("a", "accounts restore eve").await;
+        world.move_group("eve", &group).await;
+        world.wait(30).await;
+        world.all_hear_each_other("alice bob eve", &group).await;
+        world.never_gets("eve", "salaries").await;
+    });
+}
+
+#[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
+fn a_readmitted_owner_no_longer_counts_as_having_left_the_team() {
+    story(async |world| {
+        world.add_relay("a", true).await;
+        world.add_relay("b", false).await;
+        world.add_people("olga@a eve@a").await;
+        let group = team_group(world, "olga eve").await;
+        world.joins("eve", &group).await;
+        world.change("olga", &group, "owner", "eve").await;
+        world.operate("a", "accounts suspend eve").await;
+        world.wait(60).await;
+        world.move_account("eve", "b").await.expect("the account is hers");
+        world.wait(60).await;
+        let leavers =
+            async || world["olga"].client.room_teams(&group).await.expect("the group").leavers.len();
+        assert_eq!(leavers().await, 1);
+        world.change("olga", &group, "add", "eve").await;
+        world.wait(300).await;
+        world.all_hear_each_other("olga eve", &group).await;
+        assert_eq!(leavers().await, 0);
     });
 }

@@ -585,3 +585,17 @@ fn two_additions_of_one_person_that_wait_together_get_their_own_key_packages() {
         world.all_hear_each_other("olga adam dave", &group).await;
     });
 }
+
+#[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
+fn each_device_of_a_new_member_shows_who_has_added_them() {
+    story(async |world| {
+        world.add_people("olga@a dave@b").await;
+        world.recover("laptop", "dave", OldDevices::Keep).await;
+        let group = world.group("olga", "dave").await;
+        world.joins("laptop", &group).await;
+        for name in ["dave", "laptop"] {
+            assert_eq!(world[name].count_lines(&Conversation::Room(group), "added you").await, 1, "{name}");
+        }
+    });
+}

@@ -61,7 +61,10 @@ pub(super) fn questions(room: &RoomId, moves: &RoomMoves, style: Style) -> Vec<S
         let follow = format!("posthouse room follow {} --by {:.16}", short(room), it.by.account.to_string());
         format!("  you have declined to continue this group at {}, and can still follow: `{follow}`", it.hub)
     });
-    rule.into_iter().chain(offers).chain(declined).chain(returned).chain(movers).collect()
+    let takeover = moves.takes_over.then(|| {
+        format!("  all owners are gone; to take the group over: `posthouse room move {}`", short(room))
+    });
+    rule.into_iter().chain(offers).chain(declined).chain(returned).chain(movers).chain(takeover).collect()
 }
 
 /// Returns what follows a line of a chat that is a question, and nothing for any other.

@@ -341,7 +341,7 @@ pub(super) async fn own_successor(
 }
 
 /// Checks whether nobody else has entered a room, apart from people who are out of the group.
-pub(super) async fn is_alone(tx: &mut ClientTx<'_>, room: &RoomRow) -> Result<bool, ClientError> {
+pub(crate) async fn is_alone(tx: &mut ClientTx<'_>, room: &RoomRow) -> Result<bool, ClientError> {
     let own = tx.owner.account.id();
     let Ok((state, _)) = tx.vault.room(&room.room) else { return Ok(false) };
     let mut others = state.members();

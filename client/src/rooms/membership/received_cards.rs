@@ -167,7 +167,10 @@ async fn is_believed(tx: &mut ClientTx<'_>, room: &RoomRow, sender: &AccountId) 
     let (db, own) = (tx.vault.db()?, tx.owner.account.id());
     let Some(context) = owners::decided_context(db, &room.current).await? else { return Ok(false) };
     let is_successor = room.is_current() && successors::has_moved(db, &room.room).await?;
+    // A device that waits to be let in has not seen whether its role has ended.
+    let is_waiting = room.is_current() && room.state == RoomState::Broken;
     Ok(rules::may_remove(&context, sender, &own)
+        || is_waiting && rules::could_have_removed(&context, sender, &own)
         || is_successor
             && context.role(&own) == Role::Member
             && rules::is_founder_without_admins(&entered_leaves(tx, room, &context), sender))

@@ -73,7 +73,7 @@ pub(super) async fn believes(
 ) -> Result<bool, ClientError> {
     let own = tx.owner.account.id();
     let saved = own_move::saved_context(tx.vault.db()?, &room.room).await?;
-    Ok(saved.is_some_and(|context| rules::may_remove(&context, sender, &own))
+    Ok(saved.is_some_and(|context| rules::could_have_removed(&context, sender, &own))
         && !memberships::is_out(tx.vault.db()?, &room.chat, sender).await?
         && is_waiting(tx, room).await?)
 }

@@ -15,9 +15,13 @@ pub(super) fn may_decide(context: &RoomContext, by: &AccountId, membership: &Mem
     by != account
         && match membership.state {
             MembershipState::Added => context.role(by) >= context.policy.add && !context.is_banned(account),
-            // An owner could end the role of another one first.
-            _ => context.role(by) == Role::Owner || may_remove(context, by, account),
+            _ => could_have_removed(context, by, account),
         }
+}
+
+/// Checks whether `by` could have removed an account. An owner could have ended the role of another one first.
+pub(super) fn could_have_removed(context: &RoomContext, by: &AccountId, account: &AccountId) -> bool {
+    context.role(by) == Role::Owner || may_remove(context, by, account)
 }
 
 /// Checks whether `by` has the founder's leaf, and only plain members have `entered` the room besides.

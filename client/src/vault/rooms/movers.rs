@@ -82,3 +82,21 @@ pub(crate) async fn remove(
         .await?;
     Ok(())
 }
+
+/// Keeps the user's approvals when a group goes on in another room.
+pub(crate) async fn carry_approvals(
+    db: &mut SqliteConnection,
+    from: &RoomId,
+    to: &RoomId,
+) -> Result<(), VaultError> {
+    for row in sql::query("SELECT account, approved FROM movers WHERE room = ? AND approved IS NOT NULL")
+        .bind(from.as_bytes().as_slice())
+        .fetch_all(&mut *db)
+        .await?
+    {
+        let account = id(&row, "account", AccountId::from_slice)?;
+        let mover = Mover { approved: optional_name(&row, "approved")?, ..find(db, to, &account).await? };
+        put(db, to, &account, &mover).await?;
+    }
+    Ok(())
+}
