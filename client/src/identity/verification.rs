@@ -258,7 +258,7 @@ async fn note_standing(
     relay: &Domain,
     fetched: &Account,
 ) -> Result<(), ClientError> {
-    let (id, own) = (fetched.id(), &context.owner.alias.domain);
+    let id = fetched.id();
     let mut reader = context.vault.read().await?;
     let known = contacts::alias_and_standing(reader.db()?, &id).await?.0;
     let home = match known {
@@ -267,19 +267,11 @@ async fn note_standing(
         None => members::any_home(reader.db()?, &id).await?.unwrap_or_else(|| fetched.home().clone()),
     };
     let was_suspended = suspensions::relay(reader.db()?, &id).await?.as_ref() == Some(&home);
-    let has_directory = home == *own && context.signals.colleagues.lock().is_some();
-
     drop(reader);
-    let is_out =
-        |record: &AccountRecord| record.suspended.is_some() || has_directory && record.deleted.is_some();
     let is_suspended = if *relay == home {
-        is_out(record)
+        record.suspended.is_some()
     } else if *fetched.home() != home {
-        match ask_former_home(context, &id, &home).await {
-            // The refusal may be the former relay's, which must not be able to hide the move.
-            Err(ClientError::Refused { .. }) if home != *own => was_suspended,
-            answer => answer?.as_ref().map_or(was_suspended, is_out),
-        }
+        is_suspended_at(context, &id, &home).await?.unwrap_or(was_suspended)
     } else {
         was_suspended
     };
@@ -291,19 +283,21 @@ async fn note_standing(
     Ok(())
 }
 
-/// Returns the record that a relay keeps of an account that has left it, or `None` if that relay has none or does not answer. Other
-/// temporary failures are errors, because they can be those of this account's own relay.
-pub(crate) async fn ask_former_home(
+/// Asks a relay whether it has suspended an account that has left it. Returns `None` if it does not answer. A refusal counts as no
+/// answer, because the relay must not be able to hold up the move.
+pub(crate) async fn is_suspended_at(
     context: &Context,
     account: &AccountId,
     home: &Domain,
-) -> Result<Option<AccountRecord>, ClientError> {
+) -> Result<Option<bool>, ClientError> {
     let (path, doing) = (format!("/v1/accounts/{account}?home={home}"), "ask an account's former relay");
     let asked = context.relay.ask::<AccountResponse>(&context.owner, doing, Method::GET, &path, NOTHING);
     let is_own = *home == context.owner.alias.domain;
     match timeout(FORMER_HOME_TIMEOUT, asked).await {
-        Ok(Ok(answer)) => Ok(answer.record.read().ok()),
-        Ok(Err(ClientError::Refused { reason: Refusal::RelayUnreachable, .. })) if !is_own => Ok(None),
+        Ok(Ok(answer)) => {
+            Ok(answer.record.read().ok().map(|record: AccountRecord| record.suspended.is_some()))
+        }
+        Ok(Err(ClientError::Refused { .. })) if !is_own => Ok(None),
         Ok(Err(error)) if error.is_temporary() => Err(error),
         Err(_) if is_own => Err(context.relay.timed_out(doing, FORMER_HOME_TIMEOUT)),
         _ => Ok(None),

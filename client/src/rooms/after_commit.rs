@@ -17,8 +17,8 @@ use super::membership::old_news::OldNews;
 use super::owners;
 use super::snapshot::{RoomSnapshot, room_news};
 use super::{
-    bans, closed, device_checks, devices, facts, leaf_renewal, leaving, lost_messages, membership, profile,
-    readmission, rights, roles, room_events, slots, team_rule,
+    bans, closed, device_checks, devices, facts, leaf_renewal, leavers, leaving, lost_messages, membership,
+    profile, readmission, rights, roles, room_events, slots, team_rule,
 };
 use crate::error::ClientError;
 use crate::model::event::Event;
@@ -220,7 +220,9 @@ async fn follow_members(
     if !room.is_group() {
         return Ok(());
     }
-    super::leavers::after_commit(tx, room, change).await?;
+    let is_admin =
+        matches!(&change.committer, Committer::Member(by) if before.context.role(&by.account) >= Role::Admin);
+    leavers::after_commit(tx, room, change, is_admin).await?;
     // Invitations to successors are judged by the roles and rules.
     tx.work |= before.context != after.context && !requests::to_successors(tx.vault.db()?).await?.is_empty();
     let member = match &change.committer {

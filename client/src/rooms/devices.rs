@@ -82,7 +82,8 @@ pub(crate) async fn reconcile(
         return closed::retire_direct(tx, room).await;
     }
     if is_stranded_owner(tx, room, &found).await? {
-        readmission::plan_successor(tx, room, account, !found.has_moved || !found.has_active_leaf).await?;
+        readmission::plan_successor(tx, room, &found.account, !found.has_moved || !found.has_active_leaf)
+            .await?;
     }
     // Only a few members get a claim. A device that lacks a successor follows only an admin's invitation without a question.
     let lets_admins_go_first =

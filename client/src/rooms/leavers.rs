@@ -23,7 +23,8 @@ use crate::vault::rooms::{members, room, teams};
 pub(crate) async fn own_suspension(context: &Context, id: &RoomId) -> Result<Option<Domain>, ClientError> {
     let former = former_home(context, context.vault.read().await?.db()?, id).await?;
     let Some(former) = former else { return Ok(None) };
-    Ok((is_out_at(context, &context.owner.account.id(), &former).await? == Some(true)).then_some(former))
+    Ok((verification::is_suspended_at(context, &context.owner.account.id(), &former).await? == Some(true))
+        .then_some(former))
 }
 
 /// Returns this account's home in a room with other members, if the account has moved since.
@@ -39,23 +40,13 @@ async fn former_home(
     Ok(home.filter(|home| members.len() > 1 && *home != context.owner.alias.domain))
 }
 
-/// Asks a relay whether it has suspended or deleted an account that has left it. Returns `None` if it does not say.
-async fn is_out_at(
-    context: &Context,
-    account: &AccountId,
-    relay: &Domain,
-) -> Result<Option<bool>, ClientError> {
-    let record = verification::ask_former_home(context, account, relay).await?;
-    Ok(record.map(|record| record.suspended.is_some() || record.deleted.is_some()))
-}
-
 /// Forgets a suspension if the relay says that it has ended. The account's own client hears the same, and then acts as a member.
 pub(crate) async fn refresh(
     context: &Context,
     account: &AccountId,
     relay: &Domain,
 ) -> Result<(), ClientError> {
-    if is_out_at(context, account, relay).await? == Some(false) {
+    if verification::is_suspended_at(context, account, relay).await? == Some(false) {
         let mut tx = context.vault.begin().await?;
         suspensions::set(tx.db()?, account, relay, false).await?;
         tx.commit().await?;
@@ -64,7 +55,7 @@ pub(crate) async fn refresh(
 }
 
 /// Gives up the successors that this device has founded while the former relay did not answer, if that relay turns out to have suspended
-/// the account. No member would follow them.
+/// the account. The members do not follow them while the suspension lasts.
 pub(crate) async fn withdraw_moves(context: &Context) -> Result<Vec<Event>, ClientError> {
     let mut events = Vec::new();
     if context.owner.account.now().homes().len() < 2 {
@@ -96,6 +87,30 @@ pub(crate) async fn withdraw_moves(context: &Context) -> Result<Vec<Event>, Clie
         context.signals.want_work();
     }
     Ok(events)
+}
+
+/// Takes a withdrawn move up again if a member has made a commit in its room after all, and this device still waits to be let in.
+/// Returns whether it did.
+pub(super) async fn resume_move(
+    tx: &mut ClientTx<'_>,
+    room: &RoomRow,
+    by: &Member,
+) -> Result<bool, ClientError> {
+    let (own, now, db) = (tx.owner.account.id(), tx.now, tx.vault.db()?);
+    if by.account == own
+        || room::by_id(db, &room.current).await?.is_none_or(|current| current.state != RoomState::Broken)
+    {
+        return Ok(false);
+    }
+    for id in [vec![room.room], successors::followed_from(db, &room.room).await?].concat() {
+        if let Some(found) =
+            successors::find(db, &id).await?.filter(|found| found.abandoned && found.founder == own)
+        {
+            successors::put(db, &id, &Succession { abandoned: false, ..found }, Some(now)).await?;
+            return switch::relink(tx, &id).await.map(|()| true);
+        }
+    }
+    Ok(false)
 }
 
 /// Returns the first successor that this device has founded since the account's move, if nobody else has entered it or a later one.
@@ -150,11 +165,12 @@ pub(super) async fn suspension_of(
 }
 
 /// Handles a commit that gives members leaves at their new home. A leaver's earlier successors must not come into force with the
-/// readmission, and somebody who has left a team's relay counts as added by hand from now on.
+/// readmission, and somebody who has left a team's relay counts as added by hand if the committer `is_admin`.
 pub(super) async fn after_commit(
     tx: &mut ClientTx<'_>,
     room: &RoomRow,
     change: &Change,
+    is_admin: bool,
 ) -> Result<(), ClientError> {
     for gone in &change.removes {
         let account = &gone.account;
@@ -164,10 +180,11 @@ pub(super) async fn after_commit(
             continue;
         };
         let db = tx.vault.db()?;
-        if teams::members(db, &room.chat)
-            .await?
-            .get(account)
-            .is_some_and(|member| member.team.0 != added.home)
+        if is_admin
+            && teams::members(db, &room.chat)
+                .await?
+                .get(account)
+                .is_some_and(|member| member.team.0 != added.home)
         {
             team_rule::came(tx, room, &[*account]).await?;
         }

@@ -159,16 +159,18 @@ pub(crate) async fn invite_again(
 }
 
 /// Plans a successor for an owner whose leaves nobody can replace. `lacks_claim` means that no claim can come, as after a move from
-/// a backup. Otherwise the owner's invitation to this room may have gone to the relay that they have left, or they may have used the
-/// time of waiting for the user's approval to found a successor, and have no claim left.
+/// a backup. Otherwise a claim is usually on its way, with two exceptions: the owner's invitation to a successor may have gone to the
+/// relay that they have left, and an owner who has waited for the user's approval may have withdrawn a successor, and has no claim then.
 pub(super) async fn plan_successor(
     tx: &mut ClientTx<'_>,
     room: &RoomId,
-    owner: &AccountId,
+    account: &Account,
     lacks_claim: bool,
 ) -> Result<(), ClientError> {
+    let owner = &account.id();
     let is_successor = successors::find(tx.vault.db()?, room).await?.is_some();
-    let is_approved = movers::find(tx.vault.db()?, room, owner).await?.approved.is_some();
+    let is_approved =
+        movers::find(tx.vault.db()?, room, owner).await?.approved.as_ref() == Some(account.home());
     let (state, _) = tx.vault.room(room)?;
     let (role, leaves) = (state.context().role(&tx.owner.account.id()), state.members());
     let has_entered =

@@ -116,6 +116,11 @@ pub(super) async fn admit(
         }
         Verdict::Outsiders(entered) => {
             requests::clear_offered(tx.vault.db()?, &request.room).await?;
+            if requests::is_consented(tx.vault.db()?, &request.room).await? {
+                // With a reason, the group's messages do not wait for the invitation.
+                requests::set_reason(tx.vault.db()?, &request.room, "the inviter is no longer a member")
+                    .await?;
+            }
             left_behind::tell_outsiders(&mut tx, request, entered).await?;
             if tx.work {
                 context.signals.want_work();

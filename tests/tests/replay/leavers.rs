@@ -808,3 +808,51 @@ fn a_readmitted_owner_no_longer_counts_as_having_left_the_team() {
         assert_eq!(leavers().await, 0);
     });
 }
+
+#[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
+fn an_owner_returns_to_her_withdrawn_successor_if_the_members_follow_it_after_her_suspension() {
+    story(async |world| {
+        let group = suspend_owner(world, true).await;
+        move_during_outage(world, &group).await;
+        assert_eq!(world["eve"].state(&group).await, Some(RoomState::Waiting));
+        world.operate("a", "accounts restore eve").await;
+        world.say("alice", &Conversation::Room(group), "she may stay").await;
+        world.joins("eve", &group).await;
+        world.all_hear_each_other("alice bob eve", &group).await;
+    });
+}
+
+#[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
+fn the_deletion_of_what_a_move_has_left_takes_no_group_from_its_owner() {
+    story(async |world| {
+        world.add_relay("a", true).await;
+        world.add_relay("b", false).await;
+        world.add_people("eve@a alice@a").await;
+        let group = world.group("eve", "alice").await;
+        world.offline("alice").await;
+        world.move_account("eve", "b").await.expect("the account is hers");
+        world.wait(60).await;
+        world.operate("a", "accounts delete eve --yes").await;
+        world.pass_days(2).await;
+        assert_eq!(world["eve"].state(&group).await, Some(RoomState::Active));
+        world.online("alice").await;
+        world.all_hear_each_other("alice eve", &group).await;
+    });
+}
+
+#[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
+fn a_relay_without_a_directory_cannot_take_a_group_by_deleting_its_owner() {
+    story(async |world| {
+        world.add_relay("b", false).await;
+        world.add_people("eve@a carl@c").await;
+        let group = world.group("eve", "carl").await;
+        world.operate("a", "accounts delete eve --yes").await;
+        world.move_account("eve", "b").await.expect("the account is hers");
+        world.wait(60).await;
+        world.all_hear_each_other("eve carl", &group).await;
+        world.all_see("eve carl", &group, "eve:owner carl:member").await;
+    });
+}

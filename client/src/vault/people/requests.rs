@@ -172,7 +172,7 @@ pub(crate) async fn answer(
 
 /// Records that the user has accepted an invitation, and with it the inviter.
 pub(crate) async fn set_consented(db: &mut SqliteConnection, room: &RoomId) -> Result<(), VaultError> {
-    sql::query("UPDATE requests SET consented = 1 WHERE room = ?")
+    sql::query("UPDATE requests SET consented = 1, reason = NULL WHERE room = ?")
         .bind(room.as_bytes().as_slice())
         .execute(db)
         .await?;

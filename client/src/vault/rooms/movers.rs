@@ -89,10 +89,14 @@ pub(crate) async fn carry_approvals(
     from: &RoomId,
     to: &RoomId,
 ) -> Result<(), VaultError> {
-    for row in sql::query("SELECT account, approved FROM movers WHERE room = ? AND approved IS NOT NULL")
-        .bind(from.as_bytes().as_slice())
-        .fetch_all(&mut *db)
-        .await?
+    for row in sql::query(
+        "SELECT account, approved FROM movers WHERE room = ? AND approved IS NOT NULL
+        AND (account, approved) NOT IN (SELECT account, home FROM members WHERE room = ?)",
+    )
+    .bind(from.as_bytes().as_slice())
+    .bind(to.as_bytes().as_slice())
+    .fetch_all(&mut *db)
+    .await?
     {
         let account = id(&row, "account", AccountId::from_slice)?;
         let mover = Mover { approved: optional_name(&row, "approved")?, ..find(db, to, &account).await? };

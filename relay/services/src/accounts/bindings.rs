@@ -48,7 +48,7 @@ impl Accounts {
 
     /// Verifies a record. A long chain is verified on a blocking thread, one at a time, so that it
     /// delays no other request.
-    async fn verify_record(
+    pub(super) async fn verify_record(
         &self,
         record: &AccountRecord,
         alias: &Alias,

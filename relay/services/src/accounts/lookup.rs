@@ -150,11 +150,27 @@ impl Accounts {
             ApiError::new(Refusal::UnknownAccount, format!("no such account at {}", self.domain()))
         })?;
         let deleted = self.deletion_notice(account).await?;
-        Ok(AccountRecord {
-            deleted,
-            suspended: self.suspended_since(account).await?,
-            ..self.with_current_binding(record)?
-        })
+        let record = AccountRecord { deleted, ..self.with_current_binding(record)? };
+        let suspended = match &record.deleted {
+            Some(notice) => self
+                .deleted_as_member(&record)
+                .await?
+                .then(|| notice.peek().ok())
+                .flatten()
+                .map(|notice| notice.deleted),
+            None => self.suspended_since(account).await?,
+        };
+        Ok(AccountRecord { suspended, ..record })
+    }
+
+    /// Checks whether a deleted account still belonged to this relay's organisation. It then stays suspended, so that its keys cannot
+    /// take the organisation's groups to another relay.
+    async fn deleted_as_member(&self, record: &AccountRecord) -> ApiResult<bool> {
+        let Some(alias) = alias_of(record).ok().filter(|_| self.0.directory.enabled) else {
+            return Ok(false);
+        };
+        let residence = self.verify_record(record, &alias, &self.0.ordering.current().public()).await?;
+        Ok(!matches!(residence, Ok(Residence::Moved { .. })))
     }
 
     /// Returns the active devices of a local account.
