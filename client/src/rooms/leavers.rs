@@ -17,14 +17,22 @@ use crate::vault::people::{requests, suspensions};
 use crate::vault::rooms::reentries::{self, Reentry};
 use crate::vault::rooms::room::RoomRow;
 use crate::vault::rooms::successors::{self, Succession};
-use crate::vault::rooms::{members, room, teams};
+use crate::vault::rooms::{members, room, roster_checks, teams};
+
+/// Minimum delay before a former relay that does not answer is asked again, milliseconds. The delay grows with the successor's age.
+const MIN_RETRY_MS: u64 = 30_000;
 
 /// Returns the relay that has suspended or deleted this account, if the other members of a room still know the account there.
 pub(crate) async fn own_suspension(context: &Context, id: &RoomId) -> Result<Option<Domain>, ClientError> {
+    Ok(is_own_suspended(context, id).await?.and_then(|(relay, is_suspended)| is_suspended.then_some(relay)))
+}
+
+/// Returns the [`former_home`] and whether it has suspended this account, if it answers.
+async fn is_own_suspended(context: &Context, id: &RoomId) -> Result<Option<(Domain, bool)>, ClientError> {
     let former = former_home(context, context.vault.read().await?.db()?, id).await?;
     let Some(former) = former else { return Ok(None) };
-    Ok((verification::is_suspended_at(context, &context.owner.account.id(), &former).await? == Some(true))
-        .then_some(former))
+    let answer = verification::is_suspended_at(context, &context.owner.account.id(), &former).await?;
+    Ok(answer.map(|is_suspended| (former, is_suspended)))
 }
 
 /// Returns this account's home in a room with other members, if the account has moved since.
@@ -55,7 +63,7 @@ pub(crate) async fn refresh(
 }
 
 /// Gives up the successors that this device has founded while the former relay did not answer, if that relay turns out to have suspended
-/// the account. The members do not follow them while the suspension lasts.
+/// the account. The members do not follow them while the suspension lasts. This is a part of the comparison of all rooms.
 pub(crate) async fn withdraw_moves(context: &Context) -> Result<Vec<Event>, ClientError> {
     let mut events = Vec::new();
     if context.owner.account.now().homes().len() < 2 {
@@ -67,14 +75,20 @@ pub(crate) async fn withdraw_moves(context: &Context) -> Result<Vec<Event>, Clie
         let found = unfollowed_move(context, &mut tx, &chat.room).await?;
         tx.commit().await?;
         let Some((_, Succession { previous, .. })) = found else { continue };
-        match own_suspension(context, &previous).await {
+        let is_suspended = match is_own_suspended(context, &previous).await {
             Err(error @ ClientError::Vault(_)) => return Err(error),
-            Ok(Some(_)) => {}
-            _ => continue,
-        }
+            answer => answer.unwrap_or_default().map(|(_, is_suspended)| is_suspended),
+        };
         let mut tx = ClientTx::begin(context).await?;
+        if is_suspended.is_none() {
+            let age = tx.now.0.saturating_sub(room::created(tx.vault.db()?, &chat.room).await?.0);
+            let due = tx.now.after(MIN_RETRY_MS.max(age / 2));
+            roster_checks::hasten(tx.vault.db()?, due).await?;
+        }
         // A member may have followed meanwhile.
-        if let Some((id, succession)) = unfollowed_move(context, &mut tx, &chat.room).await? {
+        if is_suspended == Some(true)
+            && let Some((id, succession)) = unfollowed_move(context, &mut tx, &chat.room).await?
+        {
             let now = tx.now;
             successors::put(tx.vault.db()?, &id, &Succession { abandoned: true, ..succession }, Some(now))
                 .await?;

@@ -11,6 +11,7 @@ use super::own_commit::failed;
 use super::owners;
 use super::{create, devices, lineage, switch};
 use crate::error::ClientError;
+use crate::model::room_summary::RoomState;
 use crate::vault::people::{deleted_accounts, requests};
 use crate::vault::rooms::room::RoomRow;
 use crate::vault::rooms::roster_checks;
@@ -89,6 +90,10 @@ pub(crate) async fn found(
     };
     successors::put(tx.vault.db()?, &id, &succession, Some(tx.now)).await?;
     switch::relink(tx, &previous.room).await?;
+    if previous.state == RoomState::Broken {
+        // The comparison asks the former relay again whether it has suspended the account.
+        tx.compare_rooms_soon().await?;
+    }
     for account in awaited_members::all(tx.vault.db()?, &previous.chat).await? {
         changes::insert_carried(tx.vault.db()?, &id, &account, tx.now).await?;
     }

@@ -10,7 +10,6 @@ use crate::context::Context;
 use crate::enrol::account_chain;
 use crate::error::ClientError;
 use crate::vault::account::former_homes::{self, UntoldHome};
-use crate::vault::rooms::roster_checks;
 
 /// First delay before another attempt, milliseconds. It doubles with each one.
 const FIRST_WAIT_MS: u64 = 60_000;
@@ -32,10 +31,5 @@ pub(super) async fn tell(context: &Context, home: UntoldHome, patience: Duration
     let next = (!has_answered && home.attempts < MAX_ATTEMPTS).then(|| clock::now().after(wait));
     let mut tx = context.vault.begin().await?;
     former_homes::attempted(tx.db()?, &home.domain, next).await?;
-    if has_answered && home.attempts > 0 {
-        // The comparison asks whether the relay had suspended the account.
-        roster_checks::hasten(tx.db()?, clock::now()).await?;
-        context.signals.want_work();
-    }
     Ok(tx.commit().await?)
 }

@@ -692,7 +692,7 @@ async fn suspend_owner(world: &mut World, alone: bool) -> RoomId {
 async fn move_during_outage(world: &mut World, group: &RoomId) {
     world.relay("a").kill().await;
     world.move_account("eve", "b").await.expect("the account is hers");
-    world.wait(20).await;
+    world.wait(12).await;
     assert_eq!(world["eve"].client.room(group).await.expect("the group").hub.as_str(), "b.localhost");
     world.relay("a").start().await;
     world.wait(180).await;
@@ -854,5 +854,21 @@ fn a_relay_without_a_directory_cannot_take_a_group_by_deleting_its_owner() {
         world.wait(60).await;
         world.all_hear_each_other("eve carl", &group).await;
         world.all_see("eve carl", &group, "eve:owner carl:member").await;
+    });
+}
+
+#[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
+fn a_leaver_withdraws_her_successor_when_a_partition_between_her_relays_ends() {
+    story(async |world| {
+        let group = suspend_owner(world, false).await;
+        world.cut("a", "b");
+        world.move_account("eve", "b").await.expect("the account is hers");
+        world.wait(600).await;
+        assert_eq!(world["eve"].state(&group).await, Some(RoomState::Active));
+        world.restore_links();
+        world.until("eve waits", async || world["eve"].state(&group).await == Some(RoomState::Waiting)).await;
+        world.change("alice", &group, "add", "eve").await;
+        stays_at_the_organisation(world, &group, "alice:owner bob:member eve:owner").await;
     });
 }

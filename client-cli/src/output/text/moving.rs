@@ -61,10 +61,14 @@ pub(super) fn questions(room: &RoomId, moves: &RoomMoves, style: Style) -> Vec<S
         let follow = format!("posthouse room follow {} --by {:.16}", short(room), it.by.account.to_string());
         format!("  you have declined to continue this group at {}, and can still follow: `{follow}`", it.hub)
     });
-    let takeover = moves.takes_over.then(|| {
+    rule.into_iter().chain(offers).chain(declined).chain(returned).chain(movers).collect()
+}
+
+/// Returns how to take over a group whose owners are gone, unless somebody else offers to continue it.
+pub(super) fn takeover(room: &RoomId, moves: &RoomMoves) -> Option<String> {
+    (moves.takes_over && moves.offers.is_empty()).then(|| {
         format!("  all owners are gone; to take the group over: `posthouse room move {}`", short(room))
-    });
-    rule.into_iter().chain(offers).chain(declined).chain(returned).chain(movers).chain(takeover).collect()
+    })
 }
 
 /// Returns what follows a line of a chat that is a question, and nothing for any other.
@@ -95,4 +99,17 @@ fn short(room: &RoomId) -> String {
 
 fn counted(number: u64, noun: &str) -> String {
     format!("{number} {noun}{}", if number == 1 { "" } else { "s" })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_a_group_without_owners_can_be_taken_over() {
+        let (room, mut moves) = (RoomId::new([1; 32]), RoomMoves::default());
+        assert_eq!(takeover(&room, &moves), None);
+        moves.takes_over = true;
+        assert!(takeover(&room, &moves).is_some_and(|line| line.ends_with("`posthouse room move 01010101`")));
+    }
 }

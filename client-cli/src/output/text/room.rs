@@ -8,6 +8,7 @@ use posthouse_client::{
 };
 use posthouse_service::output::line::{RoomCreated, RoomDetails, RoomProfileLine};
 use posthouse_spec::room::{Role, RoomKind};
+use posthouse_spec::{AccountId, Alias};
 use unicode_width::UnicodeWidthStr as _;
 
 use super::{directory, moving};
@@ -110,6 +111,7 @@ pub(crate) fn details(details: &RoomDetails, style: Style) -> String {
     );
     lines.extend(details.moves.current_room.map(|room| style.dim(&format!("relays know it as {room}"))));
     lines.extend(moving::questions(&details.room.room, &details.moves, style));
+    lines.extend(moving::takeover(&details.room.room, &details.moves));
     lines.extend(directory::ties(&details.organisation, style));
     lines.extend(waiting(details, style));
     lines.join("\n")
@@ -118,6 +120,8 @@ pub(crate) fn details(details: &RoomDetails, style: Style) -> String {
 /// Formats the changes that wait. The people of a team are only counted: they are many, and have no names yet.
 fn waiting(details: &RoomDetails, style: Style) -> Vec<String> {
     let (mut lines, mut newcomers) = (Vec::new(), BTreeMap::<_, usize>::new());
+    let aliases =
+        details.people.iter().filter_map(|member| Some((member.account, member.alias.as_ref()?))).collect();
     for status in &details.changes {
         match &status.change {
             RoomChange::Devices { member: Who::Account(account) }
@@ -125,7 +129,7 @@ fn waiting(details: &RoomDetails, style: Style) -> Vec<String> {
             {
                 *newcomers.entry(status.reason.as_deref()).or_default() += 1;
             }
-            _ => lines.push(format!("  {}", with_state(&named(&status.change, details), status, style))),
+            _ => lines.push(format!("  {}", with_state(&named(&status.change, &aliases), status, style))),
         }
     }
     for (reason, count) in newcomers {
@@ -177,12 +181,13 @@ pub(crate) fn change(change: &ChangeStatus, style: Style) -> String {
 }
 
 /// Describes a change with the member's address. Automatic changes name only the account.
-fn named(change: &RoomChange, details: &RoomDetails) -> String {
+fn named(change: &RoomChange, aliases: &BTreeMap<AccountId, &Alias>) -> String {
     let text = change.to_string();
-    let member = details.people.iter().find(|member| change.about() == Some(Who::Account(member.account)));
-    match member.and_then(|member| Some((member.account, member.alias.as_ref()?))) {
-        Some((account, alias)) => text.replace(&account.to_string(), &alias.to_string()),
-        None => text,
+    match change.about() {
+        Some(Who::Account(account)) if aliases.contains_key(&account) => {
+            text.replace(&account.to_string(), &aliases[&account].to_string())
+        }
+        _ => text,
     }
 }
 
@@ -231,6 +236,16 @@ mod tests {
     #[test]
     fn a_group_whose_members_are_unknown_is_not_shown_as_empty() {
         assert_eq!([0, 1, 2].map(size), [None, Some("1 person".to_owned()), Some("2 people".to_owned())]);
+    }
+
+    #[test]
+    fn an_automatic_change_names_a_member_by_address() {
+        let (account, alias) = (AccountId::new([1; 32]), "bob@b.example".parse().unwrap());
+        let change = RoomChange::Devices { member: Who::Account(account) };
+        assert_eq!(
+            named(&change, &BTreeMap::from([(account, &alias)])),
+            "update the devices of bob@b.example"
+        );
     }
 
     #[test]
