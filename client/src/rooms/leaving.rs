@@ -4,7 +4,7 @@
 //! Each of these clients waits for a random time, those of admins and owners a shorter one. If
 //! another client was faster, there is nothing left to do.
 
-use posthouse_crypto::room::Observer;
+use posthouse_crypto::room::{Observer, commit_data};
 use posthouse_spec::card::Card;
 use posthouse_spec::cbor::{Cbor as _, List};
 use posthouse_spec::content::{Extras, MimiContent};
@@ -144,6 +144,23 @@ pub(crate) async fn answer_invitation(
         tx.work = true;
     }
     Ok(())
+}
+
+/// Checks whether the invitation to a successor only repeats the membership that the user has ended. Accepting it would show them what
+/// the members write after the leave.
+pub(crate) async fn is_outdated(
+    tx: &mut ClientTx<'_>,
+    previous: &RoomId,
+    request: &RequestRow,
+) -> Result<bool, ClientError> {
+    let (db, own) = (tx.vault.db()?, tx.owner.account.id());
+    let left = room::current(db, previous).await?.filter(|room| room.state == RoomState::Left);
+    let (Some(left), Some(welcome)) = (left, requests::welcome(db, &request.room).await?) else {
+        return Ok(false);
+    };
+    let ended = memberships::of(db, &left.chat, &own).await?.membership.time;
+    let stated = commit_data(&welcome.decided.commit).and_then(|data| data.memberships).unwrap_or_default();
+    Ok(stated.iter().any(|added| added.account == own && added.time <= ended))
 }
 
 /// Processes the leave claim of a device that has missed commits. The card has no date, and in a former room its leaf may be older than a

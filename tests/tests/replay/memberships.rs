@@ -599,3 +599,33 @@ fn each_device_of_a_new_member_shows_who_has_added_them() {
         }
     });
 }
+
+#[test]
+fn somebody_who_has_left_is_not_asked_back_by_a_move_that_has_missed_it() {
+    story(async |world| {
+        world.add_people("olga@a adam@b cara@c").await;
+        let group = world.group("olga", "adam cara").await;
+        world.change("olga", &group, "admin", "adam").await;
+        world.offline("adam").await;
+        world.relay("b").back_up().await;
+        world["cara"].client.leave(&group).await.expect("she is a member");
+        world.wait(10).await;
+        for name in ["olga", "cara"] {
+            world.offline(name).await;
+        }
+        world.cut("a", "b");
+        world.relay("b").restore().await;
+        world.online("adam").await;
+        world.move_group("adam", &group).await;
+        world.wait(30).await;
+        world.online("cara").await;
+        world.wait(30).await;
+        assert_eq!(world["cara"].client.requests().await.expect("the requests").len(), 0);
+        world.restore_links();
+        world.online("olga").await;
+        world.all_see("olga adam", &group, "olga:owner adam:admin").await;
+        world.change("olga", &group, "add", "cara").await;
+        world.joins("cara", &group).await;
+        world.all_hear_each_other("olga adam cara", &group).await;
+    });
+}
