@@ -283,8 +283,8 @@ async fn note_standing(
     Ok(())
 }
 
-/// Asks a relay whether it has suspended an account that has left it. Returns `None` if it does not answer. A refusal counts as no
-/// answer, because the relay must not be able to hold up the move.
+/// Asks a relay whether it has suspended an account that has left it. Returns `None` if it does not answer. The refusal of another
+/// relay than the own one counts as no answer, because that relay must not be able to hold up the move.
 pub(crate) async fn is_suspended_at(
     context: &Context,
     account: &AccountId,
@@ -336,7 +336,9 @@ pub(crate) async fn find_account(
             Whereabouts::Here(known) if known.account.id() == *account => {
                 let deleted = verify_deleted(&record, &known.account, &manifest.ordering)
                     .map_err(|fault| untrusted(fault.to_string()))?;
-                tell_suspension(context, *account, &record, false).await?;
+                if deleted.is_none() {
+                    tell_suspension(context, *account, &record, false).await?;
+                }
                 return Ok(FoundAccount { known: *known, deleted });
             }
             _ => return Err(untrusted("it is the record of another account".to_owned())),

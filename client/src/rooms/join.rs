@@ -16,8 +16,8 @@ use super::decrypt::{drain, drain_with};
 use super::devices::Urgency;
 use super::room_events::emit_room_changed;
 use super::{
-    after_commit, device_checks, devices, introduction, leaf_renewal, lineage, lost_messages, membership,
-    offers, returns, room_events, switch,
+    after_commit, device_checks, devices, introduction, leaf_renewal, leaving, lineage, lost_messages,
+    membership, offers, returns, room_events, switch,
 };
 use crate::error::ClientError;
 use crate::model::event::Event;
@@ -73,6 +73,9 @@ pub(crate) async fn join(
     let is_back = before.as_ref().is_some_and(|before| !before.is_over());
     let chat_before = room::current(tx.vault.db()?, &known_as).await?.or(before.clone());
     let was_member = chat_before.as_ref().is_some_and(|before| !before.is_over());
+    if let Some(left) = chat_before.as_ref().filter(|before| before.state == RoomState::Left) {
+        leaving::drop_later_messages(tx, left, welcome).await?;
+    }
     let has_asked = roster_checks::find_lacking(tx.vault.db()?, &request.room).await?.is_some();
     check_leaves(&state, &account, inviter, is_back || has_asked).map_err(invalid)?;
     // If a device of this account is in the room already, there is no new member.

@@ -6,7 +6,7 @@ use posthouse_spec::{AccountId, Domain, RoomId};
 
 use super::client_tx::ClientTx;
 use super::membership::left_behind;
-use super::{offers, owners, switch, team_rule};
+use super::{devices, offers, owners, switch, team_rule};
 use crate::context::Context;
 use crate::error::{ClientError, VaultError};
 use crate::identity::verification;
@@ -17,12 +17,12 @@ use crate::vault::people::{requests, suspensions};
 use crate::vault::rooms::reentries::{self, Reentry};
 use crate::vault::rooms::room::RoomRow;
 use crate::vault::rooms::successors::{self, Succession};
-use crate::vault::rooms::{members, room, roster_checks, teams};
+use crate::vault::rooms::{members, memberships, room, roster_checks, teams};
 
 /// Minimum delay before a former relay that does not answer is asked again, milliseconds. The delay grows with the successor's age.
 const MIN_RETRY_MS: u64 = 30_000;
 
-/// Returns the relay that has suspended or deleted this account, if the other members of a room still know the account there.
+/// Returns the relay that has suspended this account, if the other members of a room still know the account there.
 pub(crate) async fn own_suspension(context: &Context, id: &RoomId) -> Result<Option<Domain>, ClientError> {
     Ok(is_own_suspended(context, id).await?.and_then(|(relay, is_suspended)| is_suspended.then_some(relay)))
 }
@@ -111,11 +111,16 @@ pub(super) async fn resume_move(
     by: &Member,
 ) -> Result<bool, ClientError> {
     let (own, now, db) = (tx.owner.account.id(), tx.now, tx.vault.db()?);
-    if by.account == own
-        || room::by_id(db, &room.current).await?.is_none_or(|current| current.state != RoomState::Broken)
+    let is_waiting =
+        room::by_id(db, &room.current).await?.is_some_and(|current| current.state == RoomState::Broken);
+    if !is_waiting
+        || by.account == own
+        || !memberships::belongs(db, room, &by.account).await?
+        || !devices::is_active(tx, &by.account, &by.device).await?
     {
         return Ok(false);
     }
+    let db = tx.vault.db()?;
     for id in [vec![room.room], successors::followed_from(db, &room.room).await?].concat() {
         if let Some(found) =
             successors::find(db, &id).await?.filter(|found| found.abandoned && found.founder == own)

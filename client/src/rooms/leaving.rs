@@ -7,6 +7,7 @@
 use posthouse_crypto::room::{Observer, commit_data};
 use posthouse_spec::card::Card;
 use posthouse_spec::cbor::{Cbor as _, List};
+use posthouse_spec::client::delivery::{Delivery, WelcomeDelivery};
 use posthouse_spec::content::{Extras, MimiContent};
 use posthouse_spec::limits::MAX_DEVICES;
 use posthouse_spec::room::{LeaveClaim, MembershipState, Role};
@@ -17,12 +18,15 @@ use super::{closed, devices, membership, moved_accounts};
 use crate::error::ClientError;
 use crate::model::room_summary::RoomState;
 use crate::vault::delivery::outbox;
+use crate::vault::messages::deferred;
 use crate::vault::people::requests;
 use crate::vault::people::requests::RequestRow;
 use crate::vault::rooms::members::Leaving;
 use crate::vault::rooms::room::RoomRow;
 use crate::vault::rooms::{members, memberships, room, successors};
 
+/// Number of waiting items that are read at once.
+const PAGE: u32 = 64;
 /// Maximum delay for admins and owners, milliseconds.
 const MANAGERS_WAIT_MS: u64 = 1_000;
 /// Minimum delay for other members, and the maximum that is added to it at random, milliseconds.
@@ -146,21 +150,28 @@ pub(crate) async fn answer_invitation(
     Ok(())
 }
 
-/// Checks whether the invitation to a successor only repeats the membership that the user has ended. Accepting it would show them what
-/// the members write after the leave.
-pub(crate) async fn is_outdated(
+/// Drops the messages that have waited with an invitation, if it only repeats the membership that the user has ended in `left`. Members
+/// do not stop sending while somebody who has left is in the room, so their authors may have known of the leave.
+pub(super) async fn drop_later_messages(
     tx: &mut ClientTx<'_>,
-    previous: &RoomId,
-    request: &RequestRow,
-) -> Result<bool, ClientError> {
+    left: &RoomRow,
+    welcome: &WelcomeDelivery,
+) -> Result<(), ClientError> {
     let (db, own) = (tx.vault.db()?, tx.owner.account.id());
-    let left = room::current(db, previous).await?.filter(|room| room.state == RoomState::Left);
-    let (Some(left), Some(welcome)) = (left, requests::welcome(db, &request.room).await?) else {
-        return Ok(false);
-    };
     let ended = memberships::of(db, &left.chat, &own).await?.membership.time;
     let stated = commit_data(&welcome.decided.commit).and_then(|data| data.memberships).unwrap_or_default();
-    Ok(stated.iter().any(|added| added.account == own && added.time <= ended))
+    if stated.iter().all(|added| added.account != own || added.time > ended) {
+        return Ok(());
+    }
+    let mut after = 0;
+    loop {
+        let page = deferred::next(db, &welcome.room, after, PAGE).await?;
+        let Some(last) = page.last() else { return Ok(()) };
+        after = last.id;
+        for held in page.iter().filter(|held| matches!(held.item, Delivery::Message(_))) {
+            deferred::remove(db, held.id).await?;
+        }
+    }
 }
 
 /// Processes the leave claim of a device that has missed commits. The card has no date, and in a former room its leaf may be older than a

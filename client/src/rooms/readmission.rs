@@ -160,7 +160,7 @@ pub(crate) async fn invite_again(
 
 /// Plans a successor for an owner whose leaves nobody can replace. `lacks_claim` means that no claim can come, as after a move from
 /// a backup. Otherwise a claim is usually on its way, with two exceptions: the owner's invitation to a successor may have gone to the
-/// relay that they have left, and an owner who has waited for the user's approval may have withdrawn a successor, and has no claim then.
+/// relay that they have left, and an owner whom this account has approved has no claim if they have withdrawn a successor.
 pub(super) async fn plan_successor(
     tx: &mut ClientTx<'_>,
     room: &RoomId,

@@ -136,13 +136,6 @@ pub(super) async fn admit(
             }
         }
         Verdict::Later => requests::clear_offered(tx.vault.db()?, &request.room).await?,
-        Verdict::Return(succession)
-            if leaving::is_outdated(&mut tx, &succession.previous, request).await? =>
-        {
-            leaving::answer_invitation(&mut tx, &succession.previous, request).await?;
-            offers::refuse(&mut tx, &request.room).await?;
-            context.signals.want_work();
-        }
         Verdict::Unrelated | Verdict::Return(_) => {
             // Not even a contact's room is joined without a question: it looks like a group that the user knows, or has left.
             let is_blocked = contacts::alias_and_standing(tx.vault.db()?, &request.account).await?.1

@@ -601,7 +601,7 @@ fn each_device_of_a_new_member_shows_who_has_added_them() {
 }
 
 #[test]
-fn somebody_who_has_left_is_not_asked_back_by_a_move_that_has_missed_it() {
+fn somebody_who_has_left_reads_nothing_in_a_successor_that_has_missed_it() {
     story(async |world| {
         world.add_people("olga@a adam@b cara@c").await;
         let group = world.group("olga", "adam cara").await;
@@ -618,14 +618,33 @@ fn somebody_who_has_left_is_not_asked_back_by_a_move_that_has_missed_it() {
         world.online("adam").await;
         world.move_group("adam", &group).await;
         world.wait(30).await;
-        world.online("cara").await;
-        world.wait(30).await;
-        assert_eq!(world["cara"].client.requests().await.expect("the requests").len(), 0);
+        world.say("adam", &Conversation::Room(group), "after the leave").await;
         world.restore_links();
         world.online("olga").await;
+        world.all_see("adam", &group, "olga:owner adam:admin").await;
+        world.online("cara").await;
+        world.never_gets("cara", "after the leave").await;
         world.all_see("olga adam", &group, "olga:owner adam:admin").await;
         world.change("olga", &group, "add", "cara").await;
         world.joins("cara", &group).await;
         world.all_hear_each_other("olga adam cara", &group).await;
+    });
+}
+
+#[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
+fn another_member_replaces_the_invitation_of_a_device_that_was_revoked_before_it_arrived() {
+    story(async |world| {
+        world.add_people("olga@a adam@b dave@c").await;
+        let group = world.group("olga", "adam").await;
+        world.change("olga", &group, "admin", "adam").await;
+        world.offline("dave").await;
+        world.change("adam", &group, "add", "dave").await;
+        world.offline("adam").await;
+        world.recover("phone", "adam", OldDevices::Revoke).await;
+        world.online("dave").await;
+        world.joins("dave", &group).await;
+        world.all_hear_each_other("olga phone dave", &group).await;
+        assert!(world["dave"].notices.lock().iter().any(|notice| notice.code == "false-alias"));
     });
 }

@@ -151,20 +151,17 @@ impl Accounts {
         })?;
         let deleted = self.deletion_notice(account).await?;
         let record = AccountRecord { deleted, ..self.with_current_binding(record)? };
-        let suspended = match &record.deleted {
-            Some(notice) => self
-                .deleted_as_member(&record)
-                .await?
-                .then(|| notice.peek().ok())
-                .flatten()
-                .map(|notice| notice.deleted),
-            None => self.suspended_since(account).await?,
-        };
+        let mut suspended = self.suspended_since(account).await?;
+        if let (None, Some(notice)) = (suspended, &record.deleted)
+            && self.deleted_as_member(&record).await?
+        {
+            suspended = notice.peek().ok().map(|notice| notice.deleted);
+        }
         Ok(AccountRecord { suspended, ..record })
     }
 
-    /// Checks whether a deleted account still belonged to this relay's organisation. It then stays suspended, so that its keys cannot
-    /// take the organisation's groups to another relay.
+    /// Checks whether this relay has a directory, and a deleted account had not moved away. The account then counts as suspended, so
+    /// that its keys cannot take the organisation's groups to another relay.
     async fn deleted_as_member(&self, record: &AccountRecord) -> ApiResult<bool> {
         let Some(alias) = alias_of(record).ok().filter(|_| self.0.directory.enabled) else {
             return Ok(false);
