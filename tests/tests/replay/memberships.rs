@@ -648,3 +648,23 @@ fn another_member_replaces_the_invitation_of_a_device_that_was_revoked_before_it
         assert!(world["dave"].notices.lock().iter().any(|notice| notice.code == "false-alias"));
     });
 }
+
+#[test]
+fn the_refusal_of_a_change_is_still_listed_after_a_move() {
+    story(async |world| {
+        world.add_people("olga@a adam@b cara@a").await;
+        let group = world.group("olga", "adam").await;
+        world.change("olga", &group, "admin", "adam").await;
+        world.offline("adam").await;
+        world.change("adam", &group, "add", "cara").await;
+        for change in ["add", "remove"] {
+            world.change("olga", &group, change, "cara").await;
+        }
+        world.online("adam").await;
+        world.move_group("olga", &group).await;
+        world.all_hear_each_other("olga adam", &group).await;
+        let changes = world["adam"].client.changes(&group).await.expect("the group");
+        let reasons: Vec<_> = changes.iter().filter_map(|change| change.reason.as_deref()).collect();
+        assert!(matches!(reasons[..], [why] if why.contains("since you asked")), "{changes:?}");
+    });
+}

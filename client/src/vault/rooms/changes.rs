@@ -388,18 +388,24 @@ pub(crate) async fn is_open(
     Ok(sql::query_scalar("SELECT EXISTS (SELECT 1 FROM changes WHERE room = ? AND change = ? AND state IN ('waiting', 'deciding'))").bind(room.as_bytes().as_slice()).bind(json_column(&Some(change))?).fetch_one(db).await?)
 }
 
-/// Moves the user's open changes to the room that replaces theirs.
+/// Moves the user's open and refused changes to the room that replaces theirs.
 pub(crate) async fn move_open(
     db: &mut SqliteConnection,
     from: &RoomId,
     to: &RoomId,
 ) -> Result<(), VaultError> {
-    sql::query("DELETE FROM changes WHERE room = ? AND (change ->> 'want' = 'devices' OR automatic OR state = 'refused')")
+    sql::query("DELETE FROM changes WHERE room = ? AND (change ->> 'want' = 'devices' OR automatic)")
         .bind(from.as_bytes().as_slice())
         .execute(&mut *db)
         .await?;
-    sql::query("UPDATE changes SET room = ?, state = 'waiting', reason = NULL, due = 0, attempts = 0 WHERE room = ? AND state <> 'done'")
-        .bind(to.as_bytes().as_slice()).bind(from.as_bytes().as_slice()).execute(db).await?;
+    sql::query("UPDATE changes SET room = ?, state = 'waiting', reason = NULL, due = 0, attempts = 0 WHERE room = ? AND state IN ('waiting', 'deciding')")
+        .bind(to.as_bytes().as_slice()).bind(from.as_bytes().as_slice()).execute(&mut *db).await?;
+    // The user may not have seen a refusal yet.
+    sql::query("UPDATE changes SET room = ? WHERE room = ? AND state = 'refused'")
+        .bind(to.as_bytes().as_slice())
+        .bind(from.as_bytes().as_slice())
+        .execute(db)
+        .await?;
     Ok(())
 }
 
