@@ -58,7 +58,7 @@ pub(crate) async fn drain(tx: &mut ClientTx<'_>, room: &mut RoomRow) -> Result<(
                     deferred::remove(tx.vault.db()?, held.id).await?;
                 }
                 if let Delivery::Welcome(invitation) = &held.item
-                    && room.is_over()
+                    && !room.is_in_use()
                 {
                     Box::pin(welcome::take(tx, invitation)).await?;
                     // The remaining items belong to the new membership.

@@ -668,3 +668,27 @@ fn the_refusal_of_a_change_is_still_listed_after_a_move() {
         assert!(matches!(reasons[..], [why] if why.contains("since you asked")), "{changes:?}");
     });
 }
+
+#[test]
+fn a_person_whose_leaves_are_replaced_while_a_request_waits_gets_in_by_accepting_it() {
+    story(async |world| {
+        world.add_people("olga@a adam@b cara@c").await;
+        let group = world.group("olga", "adam cara").await;
+        world.change("olga", &group, "admin", "adam").await;
+        world.offline("olga").await;
+        world.change("adam", &group, "remove", "cara").await;
+        world.offline("adam").await;
+        // Olga continues the group from a state that still has Cara.
+        world.relay("a").kill().await;
+        world.move_account("olga", "b").await.expect("the account is hers");
+        world.wait(10).await;
+        world.offline("olga").await;
+        world.change("adam", &group, "add", "cara").await;
+        world.online("adam").await;
+        world.online("olga").await;
+        // An invitation that has waited for a minute would also cause a comparison with the relay.
+        world.wait(15).await;
+        world.joins("cara", &group).await;
+        world.all_hear_each_other("olga adam cara", &group).await;
+    });
+}
