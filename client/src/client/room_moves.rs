@@ -20,8 +20,8 @@ use crate::rooms::lost_hub::{self, HubState};
 use crate::rooms::offers::Verdict;
 use crate::rooms::own_commit::failed;
 use crate::rooms::successor::Purpose;
-use crate::rooms::{leavers, overdue, readmission, successor, team_rule};
 use crate::rooms::{offers, open_moves, owners, switch};
+use crate::rooms::{overdue, readmission, refused_offers, successor, suspended_moves, team_rule};
 use crate::vault::db::sql::SqliteConnection;
 use crate::vault::people::requests::Answer;
 use crate::vault::people::suspensions;
@@ -49,7 +49,7 @@ impl Client {
             .map(|context| context.role(&self.0.owner.account.id()));
         let takes_over = takes_over(reader.db()?, &row, &self.0.owner.account.id()).await?;
         drop(reader);
-        if let Some(relay) = Box::pin(leavers::own_suspension(&self.0, &row.room)).await? {
+        if let Some(relay) = Box::pin(suspended_moves::own_suspension(&self.0, &row.room)).await? {
             let why = format!(
                 "{relay} has suspended or deleted your account, so an admin of the group must add your new address first"
             );
@@ -139,7 +139,7 @@ impl Client {
             offers = open_moves::declined(tx.vault.db()?, &row.room).await?;
             offers.retain(|(request, _)| by == Some(&request.account));
             for (request, _) in &offers {
-                offers::reopen(&mut tx, request).await?;
+                refused_offers::reopen(&mut tx, request).await?;
             }
         }
         if offers.windows(2).any(|pair| pair[0].0.account != pair[1].0.account) {
@@ -204,7 +204,7 @@ impl Client {
         let offers = requests::offers(tx.vault.db()?, &row.room).await?;
         for (request, _) in &offers {
             offers::tell_unfollowed(&mut tx, &row, request.room).await?;
-            offers::decline(&mut tx, &request.room).await?;
+            refused_offers::decline(&mut tx, &request.room).await?;
         }
         if offers.is_empty() {
             let (taken, followed) = takeover(tx.vault.db()?, row.room)

@@ -17,7 +17,7 @@ use super::succession_rules::GroupState;
 use super::{devices, leavers, lineage, owners, returns, succession_rules, team_rule, welcome};
 use crate::error::ClientError;
 use crate::model::room_summary::RoomState;
-use crate::vault::account::{own_move, records};
+use crate::vault::account::own_move;
 use crate::vault::messages::deferred;
 use crate::vault::people::requests;
 use crate::vault::people::requests::{Answer, RequestRow};
@@ -452,25 +452,4 @@ pub(crate) async fn tell_unfollowed(
 async fn invited_room(tx: &mut ClientTx<'_>, request: &RequestRow) -> Result<Option<Observer>, ClientError> {
     let welcome = requests::welcome(tx.vault.db()?, &request.room).await?;
     Ok(welcome.and_then(|welcome| Observer::from_group_info(&welcome.group_info).ok()))
-}
-
-/// Drops the invitation to a successor, so that no device of the account asks for it again.
-pub(crate) async fn refuse(tx: &mut ClientTx<'_>, room: &RoomId) -> Result<(), ClientError> {
-    requests::block(tx.vault.db()?, room).await?;
-    decline(tx, room).await
-}
-
-/// Does the same, but keeps the invitation, so that the user can still follow.
-pub(crate) async fn decline(tx: &mut ClientTx<'_>, room: &RoomId) -> Result<(), ClientError> {
-    requests::reject(tx.vault.db()?, room).await?;
-    deferred::clear(tx.vault.db()?, room).await?;
-    let now = tx.now;
-    Ok(records::set(tx.vault.db()?, &format!("refused/{room}"), Some("true".to_owned()), now).await?)
-}
-
-/// Undoes [`decline`] on all devices of the account.
-pub(crate) async fn reopen(tx: &mut ClientTx<'_>, request: &RequestRow) -> Result<(), ClientError> {
-    let db = tx.vault.db()?;
-    records::clear(db, &format!("refused/{}", request.room), tx.now).await?;
-    Ok(requests::set_continues(db, &request.room, request.continues.as_ref(), Answer::Accepted).await?)
 }

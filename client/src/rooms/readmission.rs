@@ -8,9 +8,8 @@ use posthouse_spec::room::{LeaveClaim, Role};
 use posthouse_spec::{AccountId, MessageId, RoomId, Signed};
 
 use super::client_tx::ClientTx;
-use super::devices::Urgency;
 use super::membership::rules::may_remove;
-use super::{devices, owners, room_events};
+use super::{owners, room_events};
 use crate::error::{ClientError, VaultError};
 use crate::model::moving::ChatNotice;
 use crate::vault::db::sql::SqliteConnection;
@@ -146,16 +145,15 @@ fn leaves_of(tx: &mut ClientTx<'_>, room: &RoomId, account: &AccountId) -> Resul
     Ok(leaves.filter(|leaf| leaf.account == *account).map(|leaf| leaf.leaf).collect())
 }
 
-/// Plans new leaves for a removed person whom the user has added again while they still had the old ones. A device of theirs that has
+/// Notes that the user has added a removed person again, who still had leaves and needs new ones. A device of theirs that has
 /// heard of the removal has closed the group, and only an invitation opens it.
-pub(crate) async fn invite_again(
+pub(crate) async fn note_added_again(
     tx: &mut ClientTx<'_>,
     room: &RoomId,
     account: &AccountId,
 ) -> Result<(), ClientError> {
     let mover = Mover { is_added_again: true, ..movers::find(tx.vault.db()?, room, account).await? };
-    movers::put(tx.vault.db()?, room, account, &mover).await?;
-    devices::reconcile(tx, room, account, Urgency::Now).await
+    Ok(movers::put(tx.vault.db()?, room, account, &mover).await?)
 }
 
 /// Plans a successor for an owner whose leaves nobody can replace. `lacks_claim` means that no claim can come, as after a move from

@@ -8,7 +8,7 @@ use posthouse_spec::{Millis, RoomId};
 
 use super::client_tx::ClientTx;
 use super::membership::{apply, commits, left_behind};
-use super::{after_commit, devices, leaf_renewal, leavers, lineage, owners, switch};
+use super::{after_commit, devices, leaf_renewal, lineage, owners, suspended_moves, switch};
 use crate::error::ClientError;
 use crate::model::room_summary::RoomState;
 use crate::vault::people::requests::RequestRow;
@@ -180,7 +180,7 @@ pub(super) async fn take_commit(
     let has_switched = if room.is_current() {
         room.state == RoomState::Removed && by.leaf == 0 && fall_back(tx, room).await?
     } else {
-        resume(tx, room, by, time).await? || leavers::resume_move(tx, room, by).await?
+        resume(tx, room, by, time).await? || suspended_moves::resume_move(tx, room, by).await?
     };
     if has_switched && let Some(linked) = room::by_id(tx.vault.db()?, &room.room).await? {
         *room = linked;

@@ -14,7 +14,7 @@ use crate::rooms::client_tx::ClientTx;
 use crate::rooms::direct_room::DirectRoomOutcome;
 use crate::rooms::lost_hub::{self, HubState};
 use crate::rooms::successor::Purpose;
-use crate::rooms::{devices, direct_room, leavers, moved_accounts, overdue, owners, successor};
+use crate::rooms::{devices, direct_room, moved_accounts, overdue, owners, successor, suspended_moves};
 use crate::vault::delivery::sent_counts::{self, Marker};
 use crate::vault::people::contacts::{Contact, Relationship};
 use crate::vault::people::{contacts, deleted_accounts, former_aliases, requests};
@@ -55,7 +55,7 @@ pub(super) async fn attempt(
             return renew_direct(context, emitter, peer).await;
         }
         if entry.founds && room.state == RoomState::Broken {
-            entry.founds = Box::pin(leavers::own_suspension(context, &room.room)).await?.is_none();
+            entry.founds = Box::pin(suspended_moves::own_suspension(context, &room.room)).await?.is_none();
         }
         enter_group(context, emitter, &entry).await
     };

@@ -25,7 +25,7 @@ use crate::model::room_summary::RoomState;
 use crate::rooms::client_tx::ClientTx;
 use crate::rooms::owners;
 use crate::rooms::successor::Purpose;
-use crate::rooms::{decrypt, leavers, leaving, membership, moved_accounts, readmission, successor};
+use crate::rooms::{decrypt, leaving, membership, moved_accounts, readmission, successor, suspended_moves};
 use crate::vault::account::owner::Owner;
 use crate::vault::account::records;
 use crate::vault::db::sql::SqliteConnection;
@@ -129,7 +129,7 @@ pub(super) async fn compare_all(context: &Context, emitter: &Emitter) -> Result<
     for room in overdue {
         close_if_ended(context, emitter, &room).await?;
     }
-    emitter.emit_all(Box::pin(leavers::withdraw_moves(context)).await?).await;
+    emitter.emit_all(Box::pin(suspended_moves::withdraw_moves(context)).await?).await;
     Ok(())
 }
 

@@ -19,7 +19,7 @@ use crate::rooms::client_tx::ClientTx;
 use crate::rooms::membership::left_behind;
 use crate::rooms::offers;
 use crate::rooms::offers::Verdict;
-use crate::rooms::{leavers, leaving, postponed, readmission, room_events, welcome};
+use crate::rooms::{leavers, leaving, postponed, readmission, refused_offers, room_events, welcome};
 use crate::vault::people::contacts::Relationship;
 use crate::vault::people::requests::{Answer, RequestRow};
 use crate::vault::people::{contacts, requests};
@@ -105,7 +105,7 @@ pub(super) async fn admit(
         }
         Verdict::Lost => {
             left_behind::tell_loser(&mut tx, request).await?;
-            offers::refuse(&mut tx, &request.room).await?;
+            refused_offers::refuse(&mut tx, &request.room).await?;
             context.signals.want_work();
         }
         Verdict::Outsiders(_) if offers::lacks_commits(&mut tx, request).await? => {

@@ -12,7 +12,8 @@ use crate::model::room::RoomEvent;
 use crate::model::room_change::{ChangeState, RoomChange, Who};
 use crate::model::room_summary::RoomState;
 use crate::rooms::client_tx::ClientTx;
-use crate::rooms::{desync, owners, readmission, rights, room_events, shared_links, team_rule};
+use crate::rooms::devices::Urgency;
+use crate::rooms::{desync, devices, owners, readmission, rights, room_events, shared_links, team_rule};
 use crate::vault::delivery::sent_counts::{self, Marker};
 use crate::vault::messages::order::EventTime;
 use crate::vault::messages::system_messages;
@@ -199,7 +200,8 @@ pub(crate) async fn decide_without_commit(
         show(tx, room, &membership, Some(own)).await?;
     }
     if state == MembershipState::Added && has_right && desync::check(tx, &room.current).await? {
-        readmission::invite_again(tx, &room.current, &account).await?;
+        readmission::note_added_again(tx, &room.current, &account).await?;
+        devices::reconcile(tx, &room.current, &account, Urgency::Now).await?;
     }
     // In a room that is still being founded, the statement waits. A client of 0.3.0 that is added again meanwhile would act on it.
     let removed = (state == MembershipState::Removed && room.state != RoomState::Founding).then_some(account);
