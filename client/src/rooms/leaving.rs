@@ -159,8 +159,11 @@ pub(super) async fn drop_later_messages(
 ) -> Result<(), ClientError> {
     let (db, own) = (tx.vault.db()?, tx.owner.account.id());
     let ended = memberships::of(db, &left.chat, &own).await?.membership.time;
-    let stated = commit_data(&welcome.decided.commit).and_then(|data| data.memberships).unwrap_or_default();
-    if stated.iter().all(|added| added.account != own || added.time > ended) {
+    let is_repetition = |welcome: &WelcomeDelivery| {
+        let stated = commit_data(&welcome.decided.commit).and_then(|data| data.memberships);
+        stated.unwrap_or_default().iter().any(|added| added.account == own && added.time <= ended)
+    };
+    if !is_repetition(welcome) {
         return Ok(());
     }
     let mut after = 0;
@@ -168,8 +171,13 @@ pub(super) async fn drop_later_messages(
         let page = deferred::next(db, &welcome.room, after, PAGE).await?;
         let Some(last) = page.last() else { return Ok(()) };
         after = last.id;
-        for held in page.iter().filter(|held| matches!(held.item, Delivery::Message(_))) {
-            deferred::remove(db, held.id).await?;
+        for held in &page {
+            match &held.item {
+                Delivery::Message(_) => deferred::remove(db, held.id).await?,
+                // The remaining items belong to a new membership.
+                Delivery::Welcome(later) if !is_repetition(later) => return Ok(()),
+                _ => {}
+            }
         }
     }
 }

@@ -600,28 +600,53 @@ fn each_device_of_a_new_member_shows_who_has_added_them() {
     });
 }
 
+/// Adam misses that Cara leaves, and invites her to a successor. Olga removes her there before Cara has seen the invitation.
+async fn miss_a_leave(world: &mut World) -> RoomId {
+    world.add_people("olga@a adam@b cara@c").await;
+    let group = world.group("olga", "adam cara").await;
+    world.change("olga", &group, "admin", "adam").await;
+    world.offline("adam").await;
+    world.relay("b").back_up().await;
+    world["cara"].client.leave(&group).await.expect("she is a member");
+    world.wait(10).await;
+    for name in ["olga", "cara"] {
+        world.offline(name).await;
+    }
+    world.cut("a", "b");
+    world.relay("b").restore().await;
+    world.online("adam").await;
+    world.move_group("adam", &group).await;
+    world.wait(30).await;
+    world.say("adam", &Conversation::Room(group), "after the leave").await;
+    world.restore_links();
+    world.online("olga").await;
+    world.all_see("adam", &group, "olga:owner adam:admin").await;
+    group
+}
+
+#[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
+fn somebody_who_is_added_again_after_a_missed_leave_gets_what_was_written_since_then() {
+    story(async |world| {
+        let group = miss_a_leave(world).await;
+        world.change("olga", &group, "add", "cara").await;
+        world.wait(30).await;
+        world.say("adam", &Conversation::Room(group), "welcome back").await;
+        world.wait(10).await;
+        // His device could otherwise send the text again.
+        world.offline("adam").await;
+        world.online("cara").await;
+        world.wait(10).await;
+        world.joins("cara", &group).await;
+        world.gets("cara", &Conversation::Room(group), "welcome back").await;
+        world.never_gets("cara", "after the leave").await;
+    });
+}
+
 #[test]
 fn somebody_who_has_left_reads_nothing_in_a_successor_that_has_missed_it() {
     story(async |world| {
-        world.add_people("olga@a adam@b cara@c").await;
-        let group = world.group("olga", "adam cara").await;
-        world.change("olga", &group, "admin", "adam").await;
-        world.offline("adam").await;
-        world.relay("b").back_up().await;
-        world["cara"].client.leave(&group).await.expect("she is a member");
-        world.wait(10).await;
-        for name in ["olga", "cara"] {
-            world.offline(name).await;
-        }
-        world.cut("a", "b");
-        world.relay("b").restore().await;
-        world.online("adam").await;
-        world.move_group("adam", &group).await;
-        world.wait(30).await;
-        world.say("adam", &Conversation::Room(group), "after the leave").await;
-        world.restore_links();
-        world.online("olga").await;
-        world.all_see("adam", &group, "olga:owner adam:admin").await;
+        let group = miss_a_leave(world).await;
         world.online("cara").await;
         world.never_gets("cara", "after the leave").await;
         world.all_see("olga adam", &group, "olga:owner adam:admin").await;
