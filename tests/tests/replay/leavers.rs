@@ -872,3 +872,19 @@ fn a_leaver_withdraws_her_successor_when_a_partition_between_her_relays_ends() {
         stays_at_the_organisation(world, &group, "alice:owner bob:member eve:owner").await;
     });
 }
+
+#[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
+fn only_a_suspended_colleague_is_shown_as_not_in_use() {
+    story(async |world| {
+        world.add_relay("a", true).await;
+        world.add_people("ben@a dan@a eve@a").await;
+        for (name, command, lines) in [("dan", "suspend dan", 1), ("eve", "delete eve --yes", 0)] {
+            world.introduce("ben", name).await;
+            let chat = world.with(name).await;
+            world.operate("a", &format!("accounts {command}")).await;
+            world.wait(60).await;
+            assert_eq!(world["ben"].count_lines(&chat, "is not in use").await, lines, "{name}");
+        }
+    });
+}
