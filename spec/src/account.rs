@@ -316,7 +316,7 @@ record! {
         2 => chain: Chain,
         /// The relay's confirmation that it has deleted the account.
         -1 => deleted: Option<Signed<AccountDeleted>>,
-        /// Time since which the account is suspended, or was deleted before any move. Only a relay with a directory tells it.
+        /// Time since which the account is suspended, or was deleted with no move known. Only a relay with a directory tells it.
         -2 => suspended: Option<Millis>,
     }
 }

@@ -57,3 +57,24 @@ fn nobody_writes_unheard_if_the_hub_no_longer_has_the_removal() {
         world.never_gets("olga", "anybody there?").await;
     });
 }
+
+#[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
+fn an_owner_who_was_removed_after_her_backup_is_told_when_she_moves_with_it() {
+    story(async |world| {
+        world.add_relay("c", false).await;
+        world.add_people("olga@a eve@b").await;
+        let group = world.group("olga", "eve").await;
+        world.change("olga", &group, "owner", "eve").await;
+        world.wait(5).await;
+        world.back_up("eve").await;
+        world.offline("eve").await;
+        for change in ["member", "remove"] {
+            world.change("olga", &group, change, "eve").await;
+        }
+        world.relay("b").kill().await;
+        world.move_from_backup("eve", "c").await.expect("the account is hers");
+        let is_told = async || world["eve"].state(&group).await == Some(RoomState::Removed);
+        world.until("eve is told", is_told).await;
+    });
+}

@@ -724,3 +724,28 @@ fn two_moves_of_one_person_are_one_question() {
         world.all_hear_each_other("adam cara", &group).await;
     });
 }
+
+#[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
+fn messages_do_not_wait_for_an_accepted_move_of_somebody_who_was_removed() {
+    story(async |world| {
+        world.add_people("olga@a bob@b cara@b").await;
+        let group = world.group("olga", "bob cara").await;
+        let chat = Conversation::Room(group);
+        world.cut("a", "b");
+        world.move_group("bob", &group).await;
+        world.wait(30).await;
+        for name in ["bob", "cara"] {
+            world.offline(name).await;
+        }
+        world["cara"].client.follow_room(&group, None).await.expect("she is asked");
+        world.say("cara", &chat, "where are we?").await;
+        world.change("olga", &group, "remove", "bob").await;
+        world.restore_links();
+        world.wait(120).await;
+        world.online("cara").await;
+        world.gets("olga", &chat, "where are we?").await;
+        world.online("bob").await;
+        world.never_gets("bob", "where are we?").await;
+    });
+}
