@@ -235,8 +235,10 @@ impl Client {
         let mut moves =
             RoomMoves { admin_readmits: readmission::needs_admin(db, &row).await?, ..RoomMoves::default() };
         moves.current_room = (row.room != row.chat).then_some(row.room);
-        moves.takes_over =
-            row.is_group() && !row.is_over() && takes_over(db, &row, &self.0.owner.account.id()).await?;
+        moves.takes_over = row.is_group()
+            && !row.is_over()
+            && takes_over(db, &row, &self.0.owner.account.id()).await?
+            && !is_owner_returning(db, &row.room).await?;
         for (request, hub) in requests::offers(db, &row.room).await? {
             let offer = SuccessorOffer { by: peer(db, request.account).await?, hub };
             // One answer applies to all offers of a person.
@@ -318,4 +320,16 @@ async fn peer(db: &mut SqliteConnection, account: AccountId) -> Result<PeerRef, 
 async fn takes_over(db: &mut SqliteConnection, room: &RoomRow, own: &AccountId) -> Result<bool, ClientError> {
     let role = owners::decided_context(db, &room.room).await?.map(|context| context.role(own));
     Ok(role < Some(Role::Owner) && owners::are_gone(db, room).await?)
+}
+
+/// Checks whether the user has readmitted an owner who is not in the room yet.
+async fn is_owner_returning(db: &mut SqliteConnection, room: &RoomId) -> Result<bool, VaultError> {
+    let Some(context) = owners::decided_context(db, room).await? else { return Ok(false) };
+    for owner in context.owners.iter() {
+        let approved = movers::find(db, room, owner).await?.approved;
+        if approved.is_some() && approved != members::find(db, room, owner).await?.map(|member| member.home) {
+            return Ok(true);
+        }
+    }
+    Ok(false)
 }

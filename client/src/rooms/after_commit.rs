@@ -220,9 +220,7 @@ async fn follow_members(
     if !room.is_group() {
         return Ok(());
     }
-    let is_admin =
-        matches!(&change.committer, Committer::Member(by) if before.context.role(&by.account) >= Role::Admin);
-    leavers::after_commit(tx, room, change, is_admin).await?;
+    leavers::after_commit(tx, room, change, &before.context).await?;
     // Invitations to successors are judged by the roles and rules.
     tx.work |= before.context != after.context && !requests::to_successors(tx.vault.db()?).await?.is_empty();
     let member = match &change.committer {

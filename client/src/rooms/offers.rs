@@ -158,6 +158,8 @@ pub(super) fn claimed_succession(
         founder: inviter,
         role: Role::Member,
         abandoned: false,
+        suspended_at: None,
+        is_settled: false,
         is_set_aside: false,
         skipped,
         based_on: None,

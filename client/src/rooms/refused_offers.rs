@@ -1,12 +1,13 @@
 //! Stores that the account does not follow a successor.
 
-use posthouse_spec::RoomId;
+use posthouse_spec::{AccountId, RoomId};
 
 use super::client_tx::ClientTx;
 use crate::error::ClientError;
 use crate::vault::account::records;
 use crate::vault::messages::deferred;
 use crate::vault::people::requests::{self, Answer, RequestRow};
+use crate::vault::people::suspensions;
 
 /// Drops the invitation to a successor, so that no device of the account asks for it again.
 pub(crate) async fn refuse(tx: &mut ClientTx<'_>, room: &RoomId) -> Result<(), ClientError> {
@@ -27,4 +28,26 @@ pub(crate) async fn reopen(tx: &mut ClientTx<'_>, request: &RequestRow) -> Resul
     let db = tx.vault.db()?;
     records::clear(db, &format!("refused/{}", request.room), tx.now).await?;
     Ok(requests::set_continues(db, &request.room, request.continues.as_ref(), Answer::Accepted).await?)
+}
+
+/// Undoes [`refuse`] for the successors that have lost against a withdrawn one of `founder`. The device then lacks their rooms, and asks
+/// their members for a new invitation.
+pub(super) async fn forget_losers(
+    tx: &mut ClientTx<'_>,
+    room: &RoomId,
+    founder: &AccountId,
+) -> Result<(), ClientError> {
+    for request in requests::declined(tx.vault.db()?, room).await? {
+        let db = tx.vault.db()?;
+        // A declined invitation is kept, and that of another leaver stays refused.
+        if request.account != *founder
+            && requests::welcome(db, &request.room).await?.is_none()
+            && suspensions::relay(db, &request.account).await?.is_none()
+        {
+            records::clear(db, &format!("refused/{}", request.room), tx.now).await?;
+            requests::remove(db, &request.room).await?;
+            tx.compare_rooms_soon().await?;
+        }
+    }
+    Ok(())
 }

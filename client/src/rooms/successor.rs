@@ -81,6 +81,8 @@ pub(crate) async fn found(
         founder: own,
         role,
         abandoned: false,
+        suspended_at: None,
+        is_settled: false,
         is_set_aside: false,
         skipped: Vec::new(),
         based_on: Some(lineage::known_epoch(tx, base).await?.min(contained)),

@@ -49,6 +49,8 @@ pub(super) async fn merge(
                 founder: leaves.first().map_or(by, |leaf| leaf.member.account),
                 role: successors::rank(&first.room),
                 abandoned: false,
+                suspended_at: None,
+                is_settled: false,
                 is_set_aside: false,
                 skipped,
                 based_on: None,

@@ -19,7 +19,8 @@ use crate::rooms::client_tx::ClientTx;
 use crate::rooms::membership::left_behind;
 use crate::rooms::offers;
 use crate::rooms::offers::Verdict;
-use crate::rooms::{leavers, leaving, postponed, readmission, refused_offers, room_events, welcome};
+use crate::rooms::{leavers, leaving, postponed, readmission, refused_offers, room_events};
+use crate::rooms::{suspended_moves, welcome};
 use crate::vault::people::contacts::Relationship;
 use crate::vault::people::requests::{Answer, RequestRow};
 use crate::vault::people::{contacts, requests};
@@ -42,6 +43,7 @@ pub(super) async fn admit(
     emitter: &Emitter,
     request: &RequestRow,
 ) -> Result<Admission, ClientError> {
+    leavers::check_offer(context, request).await?;
     let mut tx = ClientTx::begin(context).await?;
     let mut verdict = offers::judge(&mut tx, request, &BTreeSet::new()).await?;
     if let Verdict::Ask(_, doubted) = &verdict
@@ -106,6 +108,10 @@ pub(super) async fn admit(
         Verdict::Lost => {
             left_behind::tell_loser(&mut tx, request).await?;
             refused_offers::refuse(&mut tx, &request.room).await?;
+            if let Some(previous) = &request.continues {
+                let current = room::current_id(tx.vault.db()?, previous).await?;
+                suspended_moves::check_soon(&mut tx, &current).await?;
+            }
             context.signals.want_work();
         }
         Verdict::Outsiders(_) if offers::lacks_commits(&mut tx, request).await? => {

@@ -27,3 +27,4 @@ mod restores;
 mod returns;
 mod staying_behind;
 mod stragglers;
+mod suspended_moves;

@@ -31,14 +31,24 @@ pub(crate) async fn inherit(
 ) -> Result<(), VaultError> {
     let add = "INSERT OR REPLACE INTO awaited_members (chat, account, home, room) SELECT ?1, account, home, room FROM members WHERE room = ?2
         AND account NOT IN (SELECT account FROM deletions UNION SELECT account FROM memberships WHERE chat = ?1 AND state <> 1)";
-    let remove = "DELETE FROM awaited_members WHERE chat = ?1 AND account IN (SELECT account FROM members WHERE room = ?2)";
-    for (statement, room) in [(add, from), (remove, to)] {
-        sql::query(statement)
-            .bind(chat.as_bytes().as_slice())
-            .bind(room.as_bytes().as_slice())
-            .execute(&mut *db)
-            .await?;
-    }
+    sql::query(add)
+        .bind(chat.as_bytes().as_slice())
+        .bind(from.as_bytes().as_slice())
+        .execute(&mut *db)
+        .await?;
+    remove_present(db, chat, to).await
+}
+
+/// Stops awaiting the members of a room.
+pub(crate) async fn remove_present(
+    db: &mut SqliteConnection,
+    chat: &RoomId,
+    room: &RoomId,
+) -> Result<(), VaultError> {
+    let query = sql::query(
+        "DELETE FROM awaited_members WHERE chat = ?1 AND account IN (SELECT account FROM members WHERE room = ?2)",
+    );
+    query.bind(chat.as_bytes().as_slice()).bind(room.as_bytes().as_slice()).execute(db).await?;
     Ok(())
 }
 

@@ -35,9 +35,15 @@ pub(crate) struct Succession {
     /// Role of the founder in the previous room.
     #[serde(serialize_with = "serde_names::as_text", deserialize_with = "serde_names::role")]
     pub(crate) role: Role,
-    /// Whether the user has gone back to the previous room.
+    /// Whether the account has gone back to the previous room.
     #[serde(default)]
     pub(crate) abandoned: bool,
+    /// The relay that has suspended the founder, if the client has abandoned the room for that reason.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) suspended_at: Option<Domain>,
+    /// Whether the founder's former relay can no longer undo the move by reporting a suspension.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub(crate) is_settled: bool,
     /// Whether its founder has turned out to be an outsider. It is not the current room then, but its successors can be.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub(crate) is_set_aside: bool,
@@ -371,6 +377,8 @@ mod tests {
                     founder,
                     role,
                     abandoned: false,
+                    suspended_at: None,
+                    is_settled: false,
                     is_set_aside: false,
                     skipped: Vec::new(),
                     based_on: None,
