@@ -8,7 +8,7 @@ use posthouse_spec::room::{MembershipState, Role, RoomContext};
 
 use super::client_tx::ClientTx;
 use super::membership::left_behind;
-use super::{overdue, owners, postponed, suspended_moves};
+use super::{overdue, owners, postponed, unsettled_moves};
 use crate::error::ClientError;
 use crate::model::right::Right;
 use crate::vault::messages::unattributed::Unattributed;
@@ -25,7 +25,7 @@ pub(super) async fn admit(
 ) -> Result<bool, ClientError> {
     let sender = &message.account;
     overdue::take_message(tx, room, sender).await?;
-    suspended_moves::check_soon(tx, &room.current).await?;
+    unsettled_moves::check_soon(tx, &room.current).await?;
     let db = tx.vault.db()?;
     let has_left = memberships::of(db, &room.chat, sender).await?.membership.state == MembershipState::Left;
     let is_open = room::by_id(db, &room.current).await?.is_some_and(|current| !current.is_over());

@@ -109,3 +109,11 @@ pub(super) async fn missed_epochs(
     }
     Ok(missed)
 }
+
+/// Checks whether the recorded founder of a room has its first leaf. Otherwise the record may only name the inviter.
+pub(super) fn has_founders_leaf(tx: &mut ClientTx<'_>, room: &RoomRow, recorded: &AccountId) -> bool {
+    // A device from a backup may have no state of the room yet.
+    let Ok((state, _)) = tx.vault.room(&room.room) else { return true };
+    let first = state.members().into_iter().next().map(|leaf| leaf.member);
+    first.is_some_and(|first| first.leaf == 0 && first.home == room.hub && first.account == *recorded)
+}

@@ -83,4 +83,5 @@ pub(crate) mod timers;
 mod twin_chats;
 pub(crate) mod undecrypted;
 mod undelivered;
+pub(crate) mod unsettled_moves;
 pub(crate) mod welcome;

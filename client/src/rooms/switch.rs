@@ -8,7 +8,7 @@ use posthouse_spec::{AccountId, Millis, RoomId};
 use super::client_tx::ClientTx;
 use super::devices::Urgency;
 use super::{after_commit, devices, lineage, lost_messages, membership, moved_accounts, rights, room_events};
-use super::{leavers, owners, suspended_moves};
+use super::{leavers, owners, unsettled_moves};
 use crate::error::ClientError;
 use crate::model::moving::ChatNotice;
 use crate::model::room_change::{ChangeState, RoomChange};
@@ -74,7 +74,7 @@ async fn switch(
     let own = tx.owner.account.id();
     let succession = successors::find(tx.vault.db()?, &to.room).await?;
     let left = successors::find(tx.vault.db()?, &from.room).await?;
-    let is_by_leaver = suspended_moves::take_withdrawal(tx, &from.room).await?;
+    let is_by_leaver = unsettled_moves::take_withdrawal(tx, &from.room).await?;
     let is_withdrawn = is_by_leaver || left.as_ref().is_some_and(|left| left.abandoned);
     let has_lost = succession.as_ref().is_none_or(|succession| succession.previous != from.room);
     for leaving in members::leaving(tx.vault.db()?, &from.room).await? {
@@ -126,14 +126,14 @@ async fn switch(
     if let Some(succession) = succession.as_ref().filter(|found| !is_withdrawn && found.role >= Role::Admin) {
         leavers::after_switch(tx, from, to, &succession.founder).await?;
     }
-    suspended_moves::check_soon(tx, &to.room).await?;
+    unsettled_moves::check_soon(tx, &to.room).await?;
     let is_merged = succession.as_ref().is_some_and(|succession| succession.keeps_chat);
     let by = succession.filter(|_| !is_withdrawn).map_or(own, |succession| succession.founder);
     // The record of a merged chat names whoever has the first leaf, which a later member may have got.
     let is_author = if is_withdrawn {
         to.state != RoomState::Broken && !is_by_leaver
     } else {
-        !is_merged && has_founders_leaf(tx, to, &by)
+        !is_merged && lineage::has_founders_leaf(tx, to, &by)
     };
     let founder = is_author.then_some(by);
     if let Some(account) =
@@ -193,14 +193,6 @@ async fn await_stragglers(
         }
     }
     Ok(())
-}
-
-/// Checks whether the recorded founder of a room has its first leaf. Otherwise the record may only name the inviter.
-pub(super) fn has_founders_leaf(tx: &mut ClientTx<'_>, room: &RoomRow, recorded: &AccountId) -> bool {
-    // A device from a backup may have no state of the room yet.
-    let Ok((state, _)) = tx.vault.room(&room.room) else { return true };
-    let first = state.members().into_iter().next().map(|leaf| leaf.member);
-    first.is_some_and(|first| first.leaf == 0 && first.home == room.hub && first.account == *recorded)
 }
 
 /// Ends the attempts to enter a chat. An owner's planned move stays while an offer is open, unless this device has founded the new room.

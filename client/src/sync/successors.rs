@@ -20,7 +20,7 @@ use crate::rooms::membership::left_behind;
 use crate::rooms::offers;
 use crate::rooms::offers::Verdict;
 use crate::rooms::{leavers, leaving, postponed, readmission, refused_offers, room_events};
-use crate::rooms::{suspended_moves, welcome};
+use crate::rooms::{unsettled_moves, welcome};
 use crate::vault::people::contacts::Relationship;
 use crate::vault::people::requests::{Answer, RequestRow};
 use crate::vault::people::{contacts, requests};
@@ -110,7 +110,7 @@ pub(super) async fn admit(
             refused_offers::refuse(&mut tx, &request.room).await?;
             if let Some(previous) = &request.continues {
                 let current = room::current_id(tx.vault.db()?, previous).await?;
-                suspended_moves::check_soon(&mut tx, &current).await?;
+                unsettled_moves::check_soon(&mut tx, &current).await?;
             }
             context.signals.want_work();
         }
