@@ -437,6 +437,15 @@ pub(crate) async fn is_owner_in(tx: &mut ClientTx<'_>, request: &RequestRow) -> 
     Ok(invited_room(tx, request).await?.is_some_and(|room| room.context().role(&own) == Role::Owner))
 }
 
+/// Returns the inviter and the other accounts in the room of an invitation.
+pub(crate) async fn invited(
+    tx: &mut ClientTx<'_>,
+    request: &RequestRow,
+) -> Result<BTreeSet<AccountId>, ClientError> {
+    let leaves = invited_room(tx, request).await?.map(|room| room.members()).unwrap_or_default();
+    Ok(leaves.into_iter().map(|leaf| leaf.member.account).chain([request.account]).collect())
+}
+
 /// Tells the members who have followed a successor that this account has not. They still read the former room.
 pub(crate) async fn tell_unfollowed(
     tx: &mut ClientTx<'_>,

@@ -106,7 +106,8 @@ pub(super) async fn admit(
             }
         }
         Verdict::Lost => {
-            left_behind::tell_loser(&mut tx, request).await?;
+            let invited = offers::invited(&mut tx, request).await?;
+            left_behind::tell_losers(&mut tx, request, &invited).await?;
             refused_offers::refuse(&mut tx, &request.room).await?;
             if let Some(previous) = &request.continues {
                 let current = room::current_id(tx.vault.db()?, previous).await?;

@@ -749,3 +749,25 @@ fn messages_do_not_wait_for_an_accepted_move_of_somebody_who_was_removed() {
         world.never_gets("bob", "where are we?").await;
     });
 }
+
+#[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
+fn a_removed_admin_is_told_in_a_members_successor_that_the_owner_has_not_entered() {
+    story(async |world| {
+        world.add_people("olga@a adam@b bob@b").await;
+        let group = world.group("olga", "adam bob").await;
+        world.change("olga", &group, "admin", "adam").await;
+        world.wait(10).await;
+        world.cut("a", "b");
+        world.move_group("bob", &group).await;
+        world.wait(60).await;
+        world.change("olga", &group, "remove", "adam").await;
+        world.offline("bob").await;
+        world.restore_links();
+        world.wait(60).await;
+        world.online("bob").await;
+        world.all_see("olga bob", &group, "olga:owner bob:member").await;
+        let is_told = async || world["adam"].state(&group).await == Some(RoomState::Removed);
+        world.until("adam is told", is_told).await;
+    });
+}

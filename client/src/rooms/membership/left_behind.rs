@@ -146,13 +146,19 @@ pub(crate) async fn tell_outsiders(
     Ok(())
 }
 
-/// Tells a removed person whose successor has lost. Plain members may have entered it, and their word would not count.
-pub(crate) async fn tell_loser(tx: &mut ClientTx<'_>, offer: &RequestRow) -> Result<(), ClientError> {
-    if let Some(previous) = offer.continues
-        && let Some(previous) = room::by_id(tx.vault.db()?, &previous).await?
-        && let Some(time) = removal_time(tx, &previous, &offer.account, false).await?
-    {
-        queue_card(tx, &offer.room, &offer.account, offer.account, time).await?;
+/// Tells the removed people among the `invited` of a successor that has lost. Plain members may have entered it, and their word would not
+/// count.
+pub(crate) async fn tell_losers(
+    tx: &mut ClientTx<'_>,
+    offer: &RequestRow,
+    invited: &BTreeSet<AccountId>,
+) -> Result<(), ClientError> {
+    let Some(previous) = offer.continues else { return Ok(()) };
+    let Some(previous) = room::by_id(tx.vault.db()?, &previous).await? else { return Ok(()) };
+    for account in invited {
+        if let Some(time) = removal_time(tx, &previous, account, false).await? {
+            queue_card(tx, &offer.room, account, *account, time).await?;
+        }
     }
     Ok(())
 }
