@@ -104,7 +104,7 @@ fn write_command(table: &mut String, page: &mut String, command: &Command, path:
 #[test]
 fn the_reference_of_commands_is_up_to_date() {
     let mut page = "# Command reference\n\n\
-<!-- Generated from the definitions of the commands in client-service/src/command. -->\n\n\
+<!-- Generated from the definitions of the commands in client/service/src/command. -->\n\n\
 All commands of `posthouse`. `posthouse COMMAND --help` shows the same. [Options](options.md) lists the options of every\n\
 command, environment variables and exit codes.\n\n| command | does |\n| --- | --- |\n"
         .to_owned();

@@ -1,6 +1,6 @@
 //! The icon for the tray, as pixels.
 
-/// Colours of `page/ui/icon.svg`: red, green, blue, alpha.
+/// Colours of `app/page/ui/icon.svg`: red, green, blue, alpha.
 const GREEN: [u8; 4] = [0x1c, 0x6b, 0x4f, 0xff];
 const WHITE: [u8; 4] = [0xff; 4];
 /// Colour of the dot that says that something is unread.
@@ -13,7 +13,7 @@ pub(super) fn pixels(side: u8, has_dot: bool) -> impl Iterator<Item = [u8; 4]> {
     (0..side).flat_map(move |y| (0..side).map(move |x| colour(place(x), place(y))))
 }
 
-/// Returns the colour of `page/ui/icon.svg` at a point of its 64 by 64 units: a house with the flap of an envelope.
+/// Returns the colour of `app/page/ui/icon.svg` at a point of its 64 by 64 units: a house with the flap of an envelope.
 fn colour(x: f32, y: f32) -> [u8; 4] {
     let aside = (x - 32.0).abs();
     let is_outside = (aside - 17.0).max(0.0).hypot(((y - 32.0).abs() - 17.0).max(0.0)) > 15.0;

@@ -139,7 +139,7 @@ impl Socket {
 }
 
 fn ui() -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join("../page/ui")
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("../app/page/ui")
 }
 
 #[tokio::test]

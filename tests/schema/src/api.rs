@@ -7,7 +7,7 @@ use crate::model::{Definition, Field, Type, Variant};
 use crate::source::{Direction, Source, folder_of};
 
 /// Folder of the crate that declares `Line`.
-const SERVICE: &str = "client-service";
+const SERVICE: &str = "client/service";
 
 /// A method of the JSON-RPC.
 #[derive(Debug)]

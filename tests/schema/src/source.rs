@@ -289,8 +289,8 @@ fn bodies(input: ParseStream<'_>) -> syn::Result<Vec<Declaration>> {
 /// Returns the folder of a crate of this workspace.
 pub(crate) fn folder_of(name: &str) -> Option<String> {
     Some(match name.strip_prefix("posthouse_")? {
-        "service" => "client-service".to_owned(),
-        "window" => "client-window".to_owned(),
+        name @ ("import" | "media" | "service") => format!("client/{name}"),
+        "window" => "app/window".to_owned(),
         name => name.replace('_', "-"),
     })
 }

@@ -110,16 +110,22 @@ pub(crate) const CRATES: &[Crate] = &[
         only: None,
         never: &["openmls", "libp2p", "libp2p-stream"],
     },
-    Crate { folder: "media", name: "posthouse-media", siblings: &["posthouse-spec"], only: None, never: IO },
     Crate {
-        folder: "import",
+        folder: "client/media",
+        name: "posthouse-media",
+        siblings: &["posthouse-spec"],
+        only: None,
+        never: IO,
+    },
+    Crate {
+        folder: "client/import",
         name: "posthouse-import",
         siblings: &["posthouse-media"],
         only: None,
         never: IO,
     },
     Crate {
-        folder: "client-runtime",
+        folder: "client/runtime",
         name: "posthouse-runtime",
         siblings: &[],
         only: None,
@@ -139,7 +145,7 @@ pub(crate) const CRATES: &[Crate] = &[
         never: &["openmls", "libp2p", "axum"],
     },
     Crate {
-        folder: "client-service",
+        folder: "client/service",
         name: "posthouse-service",
         siblings: &["posthouse-spec", "posthouse-runtime", "posthouse-client"],
         only: None,
@@ -148,7 +154,7 @@ pub(crate) const CRATES: &[Crate] = &[
         ],
     },
     Crate {
-        folder: "client-platform",
+        folder: "client/platform",
         name: "posthouse-platform",
         siblings: &["posthouse-client", "posthouse-service"],
         only: None,
@@ -162,21 +168,21 @@ pub(crate) const CRATES: &[Crate] = &[
         never: &["openmls", "sqlx", "rusqlite", "libp2p", "axum", "reqwest"],
     },
     Crate {
-        folder: "page",
+        folder: "app/page",
         name: "posthouse-page",
         siblings: &[],
         only: Some(&["anyhow", "rust-embed"]),
         never: &[],
     },
     Crate {
-        folder: "client-window",
+        folder: "app/window",
         name: "posthouse-window",
         siblings: &["posthouse-spec", "posthouse-runtime", "posthouse-client", "posthouse-service"],
         only: None,
         never: &["openmls", "sqlx", "rusqlite", "libp2p", "reqwest"],
     },
     Crate {
-        folder: "web",
+        folder: "app/web",
         name: "posthouse-web",
         siblings: &["posthouse-runtime", "posthouse-client", "posthouse-service", "posthouse-window"],
         only: None,
@@ -205,21 +211,21 @@ pub(crate) const TERMINAL: &[&str] =
 pub(crate) const PORTABLE: &[&str] = &[
     "spec",
     "crypto",
-    "media",
-    "import",
-    "client-runtime",
+    "client/media",
+    "client/import",
+    "client/runtime",
     "client",
-    "client-service",
-    "client-platform",
+    "client/service",
+    "client/platform",
     "client-cli",
-    "client-window",
+    "app/window",
     "desktop",
 ];
 
-/// Folders of the crates that also run in a browser, above `client-runtime`.
-pub(crate) const IN_BROWSER: &[&str] = &["import", "client", "client-service", "client-window"];
+/// Folders of the crates that also run in a browser, above `client/runtime`.
+pub(crate) const IN_BROWSER: &[&str] = &["client/import", "client", "client/service", "app/window"];
 
-/// Paths that compile for a browser, and panic there. `client-runtime` has what takes their place.
+/// Paths that compile for a browser, and panic there. `client/runtime` has what takes their place.
 pub(crate) const NOT_IN_BROWSER: &[&str] = &[
     "std::env::temp_dir",
     "std::thread",
@@ -414,7 +420,7 @@ pub(crate) const MODULES: &[Module] = &[
         why: "the vault is below everything that is kept in it",
     },
     Module {
-        folder: "client-service",
+        folder: "client/service",
         modules: &[
             "account",
             "command",
@@ -449,16 +455,16 @@ pub(crate) const MODULES: &[Module] = &[
             "tokio::task::spawn_blocking",
             "posthouse_runtime::task::spawn_blocking",
         ],
-        why: "the service has no terminal, sockets, signals or threads: they belong to a shell or to client-platform",
+        why: "the service has no terminal, sockets, signals or threads: they belong to a shell or to client/platform",
     },
     Module {
-        folder: "client-service",
+        folder: "client/service",
         modules: &["command", "session"],
         never: &["crate::account", "crate::platform", "crate::rpc", "crate::vault"],
         why: "a command runs the same way from the command line, a running `listen` and JSON-RPC",
     },
     Module {
-        folder: "client-service",
+        folder: "client/service",
         modules: &["output"],
         never: &["crate::command", "crate::rpc", "crate::session", "crate::vault"],
         why: "output is below everything that reports",

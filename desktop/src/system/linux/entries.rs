@@ -8,7 +8,7 @@ use reqwest::Url;
 use crate::system::Launch;
 
 /// The icon, for the menu and notifications.
-const ICON: &str = include_str!("../../../../page/ui/icon.svg");
+const ICON: &str = include_str!("../../../../app/page/ui/icon.svg");
 /// Paths of the icon and of the entry, in the folder for data.
 const ICON_FILE: &str = "icons/hicolor/scalable/apps/posthouse.svg";
 const ENTRY_FILE: &str = "applications/posthouse.desktop";

@@ -36,7 +36,7 @@ fn many(count: usize) -> String {
 }
 
 fn sample(name: &str) -> String {
-    Programs::workspace().join("import/samples").join(name).display().to_string()
+    Programs::workspace().join("client/import/samples").join(name).display().to_string()
 }
 
 /// Imports an export, and returns the line `imported`.

@@ -1,0 +1,72 @@
+//! Generates the types of the page, and the reference of the methods `desktop.*`. A test fails if one of them is outdated.
+
+use std::any::type_name;
+
+use anyhow::Result;
+use posthouse_schema::{Api, Type, check_generated};
+use posthouse_service::rpc::typed::Signature;
+use posthouse_service::rpc::{method, setup};
+use serde_json::Value;
+
+use crate::account_requests;
+use crate::page::FOCUS;
+use crate::requests::{ALIASES, METHODS, PREFIX};
+
+const HEAD: &str = "\
+# JSON-RPC of the desktop client
+
+<!-- Generated from app/window/src/requests.rs by app/window/src/reference.rs. -->
+
+The page of `posthouse-desktop` and of the web app speaks [JSON-RPC](json-rpc.md) with its window, as `posthouse rpc --setup` does. It also has the
+methods below, and two events: `close-window` (a new window takes the place of this one) and `accounts-changed`. An error of these
+methods has the code -32001, and its stable name in `data.code`. An *upload* is a file that the page has sent with `POST /upload`,
+which returns its id. With the header `X-Chat` it belongs to the draft of that chat, and stays if sending fails. `POST /upload/ID` adds
+to it, and `GET /upload/ID` returns it.
+
+A socket, its uploads and its files belong to one account. To show another one, the page connects again, and adds `profile` to the
+`session` of its first message.
+
+`desktop.NAME` is an alias of [`setup.NAME`](json-rpc-methods.md#setupstatus) for these names:
+";
+
+/// Returns all that a page can call or receive, except for the aliases.
+fn api() -> Result<Api> {
+    let mut api = Api::new(&method::listing())?;
+    let steps = setup::methods().iter().map(|step| step.method.signature);
+    let of_accounts = account_requests::METHODS.iter().map(|method| method.signature);
+    for signature in steps.chain(METHODS.iter().map(|method| method.signature)).chain(of_accounts) {
+        let Signature { name, description, params, result } = signature;
+        if name == "desktop.send_files" {
+            assert_eq!(result, type_name::<Value>(), "it passes the result of `send` on");
+            let (params, (_, result)) = (api.read("app/window", "SendFilesParams")?, api.types_of("send")?);
+            api.add_method(name, description, params, result);
+        } else {
+            api.add_function(name, description, params, result)?;
+        }
+    }
+    let params = api.read("app/window", "FocusParams")?;
+    api.add_method(
+        FOCUS,
+        "Says whether this window has the focus, and which chat it shows. It gets no answer.",
+        params,
+        Type::Null,
+    );
+    api.add_events("app/window", "WindowEvent")?;
+    Ok(api)
+}
+
+#[test]
+fn the_types_of_the_page_are_up_to_date() -> Result<()> {
+    let mut api = api()?;
+    for name in ALIASES {
+        let (params, result) = api.types_of(&format!("setup.{name}"))?;
+        api.add_method(&format!("{PREFIX}{name}"), &format!("An alias of `setup.{name}`."), params, result);
+    }
+    check_generated("app/page/types/api.d.ts", &api.typescript())
+}
+
+#[test]
+fn the_reference_of_methods_is_up_to_date() -> Result<()> {
+    let page = format!("{HEAD}`{}`.\n{}", ALIASES.join("`, `"), api()?.methods_markdown(PREFIX));
+    check_generated("docs/integrate/json-rpc-desktop.md", &page)
+}

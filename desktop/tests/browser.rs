@@ -1,0 +1,276 @@
+//! The page in a real browser, with real relays: each test runs a script of `app/tests` with Playwright. One test runs the
+//! page's unit tests in `app/page/tests/ui`, which need only Node.js. With `POSTHOUSE_WINDOWS`, the clients are those for Windows.
+#![cfg(target_os = "linux")]
+#![expect(clippy::print_stdout, reason = "the scripts tell what they measure")]
+
+use std::path::{Path, PathBuf};
+use std::process::Stdio;
+use std::time::Duration;
+
+use anyhow::{Context as _, Result, bail, ensure};
+use posthouse_tests::{Network, tools, wine};
+use serde_json::json;
+use tokio::io::{AsyncBufReadExt as _, AsyncWriteExt as _, BufReader};
+use tokio::process::Command;
+use tokio::sync::Semaphore;
+
+/// Maximum time for one script.
+const PATIENCE: Duration = Duration::from_secs(900);
+/// How to install what the tests need.
+const HOW: &str = "apt-get install nodejs npm chromium; then (cd app/tests && npm ci)";
+/// Maximum number of scripts that run at once. A browser uses less than one core.
+const BROWSERS: u32 = 3;
+/// The scripts that measure times. Each runs alone if `POSTHOUSE_HISTORY` asks for the figures.
+const MEASURING: [&str; 3] = ["holiday.mjs", "measure.mjs", "start.mjs"];
+
+static TURNS: Semaphore = Semaphore::const_new(BROWSERS as usize);
+
+fn folder() -> PathBuf {
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("../app/tests")
+}
+
+/// Deletes all chunks of files in a relay's data folder. The folders stay, because a missing one is a fault of the disk.
+fn delete_chunks(data: &Path) -> Result<()> {
+    for prefix in 0..=u8::MAX {
+        for chunk in std::fs::read_dir(data.join(format!("media/{prefix:02x}")))? {
+            std::fs::remove_file(chunk?.path())?;
+        }
+    }
+    Ok(())
+}
+
+/// Runs a script with two relays.
+async fn run(script: &str) -> Result<()> {
+    run_with(script, &["a.localhost", "b.localhost"]).await
+}
+
+/// Runs a script with these relays.
+async fn run_with(script: &str, domains: &[&str]) -> Result<()> {
+    run_in("desktop", script, domains).await
+}
+
+/// Runs a script in a form that `form.mjs` knows. A line of it that begins with `!` is a request, such as `!stop a.localhost`.
+async fn run_in(form: &str, script: &str, domains: &[&str]) -> Result<()> {
+    let (Some(node), Some(chromium)) = (tools::require("node", HOW)?, tools::require("chromium", HOW)?)
+    else {
+        return Ok(());
+    };
+    if !folder().join("node_modules/playwright-core").exists() {
+        return tools::missing("the package playwright-core for Node.js", HOW);
+    }
+    let is_alone = MEASURING.contains(&script) && std::env::var_os("POSTHOUSE_HISTORY").is_some();
+    let _turn = TURNS.acquire_many(if is_alone { BROWSERS } else { 1 }).await?;
+    let mut network = Network::new()?;
+    for domain in domains {
+        network.start(domain).await?;
+    }
+    let relays: Vec<_> = network.relays().map(|relay| (relay.domain(), relay.http_url())).collect();
+    let is_windows = wine::programs().is_some();
+    let (desktop, client) = if is_windows {
+        (wine::starter("posthouse-desktop", network.folder())?, wine::starter("posthouse", network.folder())?)
+    } else {
+        (env!("CARGO_BIN_EXE_posthouse-desktop").into(), network.programs().client.clone())
+    };
+    let setup = json!({
+        "isWindows": is_windows,
+        "desktop": desktop,
+        "client": client,
+        "relay": network.programs().relay,
+        "chromium": chromium,
+        "folder": network.folder(),
+        "overrides": network.overrides_file(),
+        "relays": relays,
+    });
+    let mut command = Command::new(node);
+    command
+        .current_dir(folder())
+        .arg(script)
+        .env("SETUP", setup.to_string())
+        .env("FORM", form)
+        .kill_on_drop(true);
+    let mut child = command.stdin(Stdio::piped()).stdout(Stdio::piped()).spawn()?;
+    let mut answers = child.stdin.take().context("the script has a standard input")?;
+    let mut lines = BufReader::new(child.stdout.take().context("the script has a standard output")?).lines();
+    let follow = async {
+        while let Some(line) = lines.next_line().await? {
+            let Some(request) = line.strip_prefix('!') else {
+                println!("{line}");
+                continue;
+            };
+            match request.split_once(' ') {
+                Some(("stop", domain)) => network.relay(domain).kill().await?,
+                Some(("start", domain)) => network.relay(domain).start().await?,
+                Some(("expire", domain)) => delete_chunks(&network.relay(domain).data())?,
+                Some(("delete", alias)) => {
+                    let (name, domain) = alias.split_once('@').context("an alias")?;
+                    network.relay(domain).admin(&["accounts", "delete", name, "--yes"]).await?;
+                }
+                _ => bail!("the script asked for `{request}`"),
+            }
+            answers.write_all(b"done\n").await?;
+        }
+        Ok(child.wait().await?)
+    };
+    let followed = tokio::time::timeout(PATIENCE, follow).await;
+    // A killed script would leave its programs running. See `cleanup.mjs`.
+    drop(answers);
+    tokio::time::timeout(Duration::from_secs(30), child.wait())
+        .await
+        .context("the script does not end")??;
+    let status = followed.context("the script takes too long")??;
+    ensure!(status.success(), "{script} failed; its output is above");
+    Ok(())
+}
+
+#[tokio::test]
+async fn the_unit_tests_of_the_page_pass() -> Result<()> {
+    let Some(node) = tools::require("node", HOW)? else { return Ok(()) };
+    // Without arguments, Node.js runs each `*.test.mjs` of its folder.
+    let output =
+        Command::new(node).arg("--test").current_dir(folder().join("../page/tests/ui")).output().await?;
+    let report = String::from_utf8_lossy(&output.stdout);
+    ensure!(output.status.success(), "{report}{}", String::from_utf8_lossy(&output.stderr));
+    ensure!(!report.lines().any(|line| line.ends_with(" pass 0")), "no test was found:\n{report}");
+    Ok(())
+}
+
+// The long tests have names that sort first.
+#[tokio::test(flavor = "multi_thread")]
+async fn a_day_of_two_people_follows_the_story() -> Result<()> {
+    run("story.mjs").await
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn everything_is_possible_by_keyboard_and_ear() -> Result<()> {
+    run("access.mjs").await
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_long_history_stays_in_its_place() -> Result<()> {
+    run_with("measure.mjs", &["a.localhost"]).await
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn the_window_catches_up_after_a_holiday() -> Result<()> {
+    run_with("holiday.mjs", &["a.localhost"]).await
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn the_small_features_of_everyday_use_work() -> Result<()> {
+    run_with("everyday.mjs", &["a.localhost"]).await
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_newcomer_finds_colleagues_and_their_groups() -> Result<()> {
+    run_with("colleagues.mjs", &["a.localhost"]).await
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn two_people_of_one_name_are_told_apart() -> Result<()> {
+    run_with("names.mjs", &["a.localhost"]).await
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_recovery_says_how_many_files_the_backup_lacks() -> Result<()> {
+    run_with("recovery.mjs", &["a.localhost"]).await
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn accounts_and_groups_move_to_another_relay() -> Result<()> {
+    run("moving.mjs").await
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn accounts_are_set_up_and_share_a_window() -> Result<()> {
+    run("accounts.mjs").await
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn an_export_is_dropped_and_found_on_a_second_device() -> Result<()> {
+    run_with("import.mjs", &["a.localhost"]).await
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn chats_are_listed_and_managed() -> Result<()> {
+    run("chats.mjs").await
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_draft_keeps_all_that_the_composer_has() -> Result<()> {
+    run("composer.mjs").await
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn albums_and_sound_are_shown_and_played() -> Result<()> {
+    run("media.mjs").await
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn link_previews_are_made_by_the_sender_alone() -> Result<()> {
+    run("previews.mjs").await
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_timeline_shows_formatting_and_threads() -> Result<()> {
+    run("timeline.mjs").await
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_thumb_reaches_everything_on_a_phone() -> Result<()> {
+    run_with("touch.mjs", &["a.localhost"]).await
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn an_administrator_uses_the_page_of_the_relay() -> Result<()> {
+    run_with("admin.mjs", &[]).await
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn pictures_of_each_screen() -> Result<()> {
+    // They are for people who look at them.
+    if std::env::var_os("PICTURES").is_none() {
+        return Ok(());
+    }
+    run("pictures.mjs").await
+}
+
+/// The web app. It is a build for another target, so it is made beforehand.
+mod web {
+    use super::*;
+
+    macro_rules! scripts {
+        ($($name:ident: $script:literal in $form:literal;)+) => {$(
+            #[tokio::test(flavor = "multi_thread")]
+            #[ignore = "needs the web app: `.ci/cross web`"]
+            async fn $name() -> Result<()> {
+                std::env::var_os("POSTHOUSE_SITE").context("POSTHOUSE_SITE must name what `cargo web` has made")?;
+                run_in($form, $script, &["a.localhost", "b.localhost"]).await
+            }
+        )+};
+    }
+
+    scripts! {
+        faults_lose_and_double_nothing: "faults.mjs" in "phone";
+        a_phone_is_linked_and_chats: "linking.mjs" in "phone";
+        a_push_wakes_the_closed_app: "wake.mjs" in "phone";
+        the_app_starts_updates_and_takes_shares: "app.mjs" in "phone";
+        the_app_is_small_and_starts_quickly: "start.mjs" in "phone";
+        the_story_in_firefox: "story.mjs" in "firefox";
+        story: "story.mjs" in "phone";
+        touch: "touch.mjs" in "phone";
+        access: "access.mjs" in "phone";
+        accounts: "accounts.mjs" in "phone";
+        chats: "chats.mjs" in "phone";
+        composer: "composer.mjs" in "phone";
+        everyday: "everyday.mjs" in "phone";
+        holiday: "holiday.mjs" in "phone";
+        import: "import.mjs" in "phone";
+        measure: "measure.mjs" in "phone";
+        media: "media.mjs" in "phone";
+        moving: "moving.mjs" in "phone";
+        names: "names.mjs" in "phone";
+        previews: "previews.mjs" in "phone";
+        recovery: "recovery.mjs" in "phone";
+        timeline: "timeline.mjs" in "phone";
+    }
+}
