@@ -81,7 +81,7 @@ pub use former_names::*;
 pub use history::calendar::{Moment, now};
 pub use history::import::Imported;
 pub use history::search::{Found, Search};
-pub use imports::export::{ChatExport, ExportTimes};
+pub use imports::source::{ChatExport, ExportTimes};
 pub use model::address::{address, new_address};
 pub use model::broadcast_list::{BroadcastList, ListFault};
 pub use model::chat::{ChangedChats, ChatRoom, UnsentInChat};

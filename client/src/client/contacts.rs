@@ -11,7 +11,7 @@ use crate::error::{ClientError, VaultError};
 use crate::model::message::Message;
 use crate::model::person::{Label, Person, PersonProfile};
 use crate::model::room::{PictureChange, ProfileChange};
-use crate::rooms::large_picture::NewPicture;
+use crate::rooms::profiles::large_picture::NewPicture;
 use crate::vault::account::own_profile;
 use crate::vault::messages::message;
 use crate::vault::people::{contacts, person, profiles};

@@ -15,8 +15,8 @@ use crate::error::message::MarkFault;
 use crate::error::{ClientError, VaultError};
 use crate::model::message::Conversation;
 use crate::rooms::client_tx::ClientTx;
-use crate::rooms::facts::settle;
-use crate::rooms::notes;
+use crate::rooms::inbound::facts::settle;
+use crate::rooms::own_devices::notes;
 use crate::rooms::room_events::OwnChange;
 use crate::vault::account::records;
 use crate::vault::db::sql::SqliteConnection;
@@ -26,8 +26,7 @@ use crate::vault::messages::actions;
 use crate::vault::messages::retention::ConversationId;
 use crate::vault::people::contacts;
 use crate::vault::rooms::facts::Subject;
-use crate::vault::rooms::own_settings;
-use crate::vault::rooms::{facts, room};
+use crate::vault::rooms::{facts, own_settings, room};
 
 /// Maximum length of a draft, bytes. It may be longer than a message, because a pasted text can still be shortened or sent as a
 /// file. Other devices do not get a draft that is too long for a record.

@@ -18,8 +18,8 @@ use crate::error::device::DeviceFault;
 use crate::identity::verification;
 use crate::model::device::{AddedDevices, Device, RevokedDevice};
 use crate::rooms::client_tx::ClientTx;
-use crate::rooms::devices;
-use crate::rooms::devices::Urgency;
+use crate::rooms::members::devices;
+use crate::rooms::members::devices::Urgency;
 use crate::text::folding::folded_name;
 use crate::vault::account::{device_names, owner};
 

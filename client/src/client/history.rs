@@ -14,14 +14,12 @@ use crate::error::{ClientError, VaultError};
 use crate::history::import::{Imported, Lines, REPORTED_LINES};
 use crate::history::search::{DEFAULT_HITS, Found, MAX_HITS, MAX_LOOKED_AT, Search, Terms};
 use crate::history::{html, retention as keeping};
-use crate::model::message::Conversation;
-use crate::model::message::Message;
-use crate::model::message::Page;
+use crate::model::message::{Conversation, Message, Page};
 use crate::vault::account::{import_parts, owner};
 use crate::vault::db::sql::SqliteConnection;
 use crate::vault::db::tables;
 use crate::vault::delivery::receipts;
-use crate::vault::messages::foreign::{self, ForeignMessage};
+use crate::vault::messages::imported::{self, ForeignMessage};
 use crate::vault::messages::pages::{Filter, Order, Scope};
 use crate::vault::messages::retention::ConversationId;
 use crate::vault::messages::{expiry, imports, message, pages, retention, threads};
@@ -346,8 +344,8 @@ impl Client {
             let Ok(mut message) = line else { continue };
             if let Some(mut row) = ForeignMessage::of_export(&message) {
                 row.imported = now;
-                foreign::revive(tx.db()?, &row.origin, now).await?;
-                match foreign::store(tx.db()?, &self.0.owner, &row).await? {
+                imported::revive(tx.db()?, &row.origin, now).await?;
+                match imported::store(tx.db()?, &self.0.owner, &row).await? {
                     Some(stored) => {
                         import_parts::queue(tx.db()?, stored.local).await?;
                         done.added += 1;

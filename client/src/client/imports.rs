@@ -12,14 +12,14 @@ use super::history::conversation_key;
 use super::{Client, FileStream};
 use crate::clock;
 use crate::error::ClientError;
-use crate::imports::export::{ChatExport, ExportTimes, label, refusal};
+use crate::imports::source::{ChatExport, ExportTimes, label, refusal};
 use crate::imports::{choices, run};
 use crate::model::import::{ImportOutcome, ImportPreview, ImportProgress, PastImport};
 use crate::model::message::Conversation;
 use crate::text::folding::folded_name;
 use crate::vault::account::{import_parts, records};
 use crate::vault::db::sql::SqliteConnection;
-use crate::vault::messages::foreign::{self, Place};
+use crate::vault::messages::imported::{self, Place};
 use crate::vault::messages::notes;
 use crate::vault::messages::retention::{self, ConversationId};
 use crate::vault::people::contacts;
@@ -134,7 +134,7 @@ impl Client {
     /// # Errors
     /// The vault cannot be read.
     pub async fn imports(&self) -> Result<Vec<PastImport>, ClientError> {
-        Ok(foreign::list(self.0.vault.read().await?.db()?).await?)
+        Ok(imported::list(self.0.vault.read().await?.db()?).await?)
     }
 
     /// Deletes the messages and files that an import has added, on all devices of the account. If this is interrupted, a sync
@@ -144,7 +144,7 @@ impl Client {
     /// The vault cannot be written.
     pub async fn remove_import(&self, import: &str) -> Result<(), ClientError> {
         let (mut tx, now) = (self.0.vault.begin().await?, clock::now());
-        records::clear(tx.db()?, &foreign::record(import), now).await?;
+        records::clear(tx.db()?, &imported::record(import), now).await?;
         import_parts::withdraw(tx.db()?, import, now).await?;
         tx.commit().await?;
         self.share_changes();
@@ -177,7 +177,7 @@ impl Client {
             Err(ClientError::UnknownConversation(_)) => return Ok(None),
             place => place?,
         };
-        Ok(if foreign::any_in(db, &place.id()).await? {
+        Ok(if imported::any_in(db, &place.id()).await? {
             place.alias.map(|alias| alias.to_string()).or(key)
         } else {
             None

@@ -12,7 +12,7 @@ use crate::error::ClientError;
 use crate::model::invite_link::{Applicant, Join, JoinState, LinkFault, LinkTerms, MAX_LINKS, RoomLink};
 use crate::model::room_change::{ChangeState, ChangeStatus, RoomChange};
 use crate::rooms::client_tx::ClientTx;
-use crate::rooms::{admission, shared_links};
+use crate::rooms::members::{link_applicants, shared_links};
 use crate::vault::account::owner::Owner;
 use crate::vault::people::contacts;
 use crate::vault::rooms::applicants::{ApplicantRow, ApplicantState};
@@ -112,7 +112,7 @@ impl Client {
         let mut shown = Vec::new();
         for applicant in applicants::in_state(tx.vault.db()?, ApplicantState::Asking).await? {
             if applicant.room == *room {
-                shown.push(admission::shown(&mut tx, &applicant).await?);
+                shown.push(link_applicants::shown(&mut tx, &applicant).await?);
             }
         }
         tx.commit().await?;
@@ -132,7 +132,7 @@ impl Client {
             return Err(not_allowed("add people", context.policy.add, role));
         }
         let applicant = asking(&mut tx, room, alias).await?;
-        let id = admission::let_in(&mut tx, applicant).await?;
+        let id = link_applicants::let_in(&mut tx, applicant).await?;
         self.finish(tx).await?;
         let change = RoomChange::Add { alias: alias.clone() };
         Ok(ChangeStatus { id, room: *room, change, state: ChangeState::Waiting, reason: None })
@@ -146,8 +146,8 @@ impl Client {
     pub async fn refuse(&self, room: &RoomId, alias: &Alias) -> Result<Applicant, ClientError> {
         let mut tx = ClientTx::begin(&self.0).await?;
         let applicant = asking(&mut tx, room, alias).await?;
-        let shown = admission::shown(&mut tx, &applicant).await?;
-        admission::reject(&mut tx, applicant, JoinOutcome::Refused).await?;
+        let shown = link_applicants::shown(&mut tx, &applicant).await?;
+        link_applicants::reject(&mut tx, applicant, JoinOutcome::Refused).await?;
         self.finish(tx).await?;
         Ok(shown)
     }

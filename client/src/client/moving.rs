@@ -18,7 +18,7 @@ use crate::profile::{Profile, Unlock};
 use crate::vault::Vault;
 use crate::vault::account::owner;
 use crate::vault::people::{account_news, contacts};
-use crate::vault::rooms::{invite_links, reentries, room};
+use crate::vault::rooms::{displaced_chats, invite_links, room};
 
 /// Parameters of a move.
 #[derive(Clone, Copy)]
@@ -112,7 +112,7 @@ impl Client {
     pub async fn waiting_chats(&self) -> Result<Vec<WaitingChat>, ClientError> {
         let mut reader = self.0.vault.read().await?;
         let mut waiting = Vec::new();
-        for entry in reentries::all(reader.db()?).await? {
+        for entry in displaced_chats::all(reader.db()?).await? {
             if let Some(listed) = room::listed(reader.db()?, &entry.room)
                 .await?
                 .filter(|listed| listed.row.state == RoomState::Broken)
@@ -131,7 +131,7 @@ impl Client {
     /// The vault cannot be read.
     pub async fn move_backlog(&self) -> Result<u64, ClientError> {
         const MINUTE_MS: u64 = 60_000;
-        Ok(reentries::untried(self.0.vault.read().await?.db()?, clock::now().after(MINUTE_MS)).await?)
+        Ok(displaced_chats::untried(self.0.vault.read().await?.db()?, clock::now().after(MINUTE_MS)).await?)
     }
 
     /// Returns the warnings about relays and lists of devices, oldest first.

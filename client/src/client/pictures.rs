@@ -8,7 +8,7 @@ use posthouse_runtime::time::timeout;
 use super::Client;
 use crate::error::ClientError;
 use crate::model::message::Conversation;
-use crate::rooms::large_picture;
+use crate::rooms::profiles::large_picture;
 use crate::vault::files::large_pictures::{self, PictureOwner};
 
 /// Maximum time for the download of a large picture.

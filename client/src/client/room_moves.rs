@@ -16,22 +16,24 @@ use crate::model::moving::{RoomMoves, SuccessorOffer};
 use crate::model::person::PeerRef;
 use crate::model::room_summary::RoomState;
 use crate::rooms::client_tx::ClientTx;
-use crate::rooms::lost_hub::{self, HubState};
-use crate::rooms::offers::Verdict;
-use crate::rooms::own_commit::failed;
-use crate::rooms::successor::Purpose;
-use crate::rooms::{offers, open_moves, owners, switch};
-use crate::rooms::{overdue, readmission, refused_offers, successor, suspended_moves, team_rule};
+use crate::rooms::commits::own_commit::failed;
+use crate::rooms::members::owners;
+use crate::rooms::moving::offers::Verdict;
+use crate::rooms::moving::successor::Purpose;
+use crate::rooms::moving::{
+    moved_members, offers, open_moves, overdue, refused_offers, successor, suspended_moves, switch,
+};
+use crate::rooms::repair::lost_hub::{self, HubState};
+use crate::rooms::teams::team_rule;
 use crate::vault::db::sql::SqliteConnection;
 use crate::vault::people::requests::Answer;
-use crate::vault::people::suspensions;
-use crate::vault::people::{contacts, requests};
+use crate::vault::people::{contacts, requests, suspensions};
 use crate::vault::rooms::facts::Subject;
-use crate::vault::rooms::members;
 use crate::vault::rooms::room::RoomRow;
-use crate::vault::rooms::roster_checks;
 use crate::vault::rooms::successors::Succession;
-use crate::vault::rooms::{facts, memberships, movers, own_settings, room, successors};
+use crate::vault::rooms::{
+    facts, members, memberships, movers, own_settings, room, roster_checks, successors,
+};
 
 impl Client {
     /// Continues a group at this account's relay, with the same members, roles and rules. Its hub is not needed. A plain member can do
@@ -233,7 +235,7 @@ impl Client {
         let db = reader.db()?;
         let row = room::current(db, room).await?.ok_or(RoomFault::Unknown(*room))?;
         let mut moves =
-            RoomMoves { admin_readmits: readmission::needs_admin(db, &row).await?, ..RoomMoves::default() };
+            RoomMoves { admin_readmits: moved_members::needs_admin(db, &row).await?, ..RoomMoves::default() };
         moves.current_room = (row.room != row.chat).then_some(row.room);
         moves.takes_over = row.is_group()
             && !row.is_over()
@@ -275,7 +277,7 @@ impl Client {
         let before = facts::find(tx.vault.db()?, &row.conversation(), &Subject::Readmission).await?;
         let version = tx.time().0.max(before.map_or(0, |before| before.version + 1));
         let rule = Readmission { version, by_admin };
-        readmission::take_rule(&mut tx, &row, self.0.owner.account.id(), &rule).await?;
+        moved_members::take_rule(&mut tx, &row, self.0.owner.account.id(), &rule).await?;
         let content =
             MimiContent::unread(rand::random(), &Unread { readmission: Some(rule), ..Unread::default() })
                 .to_cbor();

@@ -16,17 +16,21 @@ use crate::model::room_change::{ChangeState, ChangeStatus, RoomChange, Who};
 use crate::model::room_summary::{RoomRules, RoomState};
 use crate::model::shown_name::Names;
 use crate::rooms::client_tx::ClientTx;
-use crate::rooms::notes::keep_if_alone;
-use crate::rooms::open_moves::waiting_reason;
-use crate::rooms::own_commit::failed;
-use crate::rooms::{after_commit, create, leaving, membership, plan, profile, room_events};
+use crate::rooms::commits::own_commit::failed;
+use crate::rooms::commits::{after_commit, create, plan};
+use crate::rooms::members::leaving;
+use crate::rooms::moving::membership;
+use crate::rooms::moving::open_moves::waiting_reason;
+use crate::rooms::own_devices::notes::keep_if_alone;
+use crate::rooms::profiles::profile;
+use crate::rooms::room_events;
 use crate::vault::delivery::outbox;
 use crate::vault::files::large_pictures::{self, PictureOwner};
 use crate::vault::people::contacts;
 use crate::vault::people::contacts::Relationship;
 use crate::vault::rooms::changes::ChangeRow;
 use crate::vault::rooms::room::RoomRow;
-use crate::vault::rooms::{awaited_members, cards, changes, contexts, members, profiles, rejoins, room};
+use crate::vault::rooms::{awaited_members, cards, changes, contexts, lost_states, members, profiles, room};
 
 /// Result of creating a room.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -285,7 +289,7 @@ pub(super) async fn usable_room(tx: &mut ClientTx<'_>, room: &RoomId) -> Result<
     let row = row.ok_or(RoomFault::Unknown(*room))?;
     match row.state {
         RoomState::Founding | RoomState::Active => Ok(row),
-        RoomState::Broken if rejoins::is_wanted(tx.vault.db()?, &row.room).await? => Ok(row),
+        RoomState::Broken if lost_states::is_wanted(tx.vault.db()?, &row.room).await? => Ok(row),
         _ if room::is_awaited(tx.vault.db()?, room).await? => {
             let reason = waiting_reason(tx.vault.db()?, room).await?;
             Err(RoomFault::Over { state: "not open to this device yet", reason }.into())

@@ -20,7 +20,7 @@ use crate::model::message::{Direction, Message};
 use crate::model::transfer::{Transfer, TransferStep};
 use crate::profile::Profile;
 use crate::rooms::client_tx::ClientTx;
-use crate::rooms::undecrypted::ask_for_file;
+use crate::rooms::repair::undecrypted::ask_for_file;
 use crate::vault::account::records;
 use crate::vault::files::copies::CopyFolders;
 use crate::vault::files::uploads;

@@ -28,7 +28,8 @@ use crate::context::Context;
 use crate::error::ClientError;
 use crate::error::device::DeviceFault;
 use crate::rooms::client_tx::ClientTx;
-use crate::rooms::{clearing, message_actions};
+use crate::rooms::inbound::message_actions;
+use crate::rooms::own_devices::clearing;
 use crate::vault::account::history_transfers;
 use crate::vault::account::history_transfers::{IncomingHistory, OutgoingHistory, Wanted};
 

@@ -19,8 +19,8 @@ use crate::error::ClientError;
 use crate::error::device::DeviceFault;
 use crate::identity::verification;
 use crate::rooms::client_tx::ClientTx;
-use crate::rooms::devices;
-use crate::rooms::devices::Urgency;
+use crate::rooms::members::devices;
+use crate::rooms::members::devices::Urgency;
 use crate::vault::account::{device_names, history_transfers, records};
 use crate::vault::people::relays;
 

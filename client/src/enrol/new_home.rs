@@ -14,7 +14,7 @@ use crate::connection::Relay;
 use crate::context::Context;
 use crate::error::{ClientError, VaultError};
 use crate::model::room_summary::RoomState;
-use crate::rooms::moved_accounts;
+use crate::rooms::moving::moved_accounts;
 use crate::vault::Tx;
 use crate::vault::account::enrolments::NewDeviceKeys;
 use crate::vault::account::former_homes::{self, UntoldHome};
@@ -24,8 +24,8 @@ use crate::vault::db::sql::SqliteConnection;
 use crate::vault::db::tables;
 use crate::vault::people::account_news::AccountNews;
 use crate::vault::people::{account_news, contacts, former_aliases, relays, requests, wanted_chains};
-use crate::vault::rooms::reentries::Reentry;
-use crate::vault::rooms::{contexts, invite_links, members, reentries, room, successors};
+use crate::vault::rooms::displaced_chats::DisplacedChat;
+use crate::vault::rooms::{contexts, displaced_chats, invite_links, members, room, successors};
 
 /// Time that a device which follows leaves to the one that has moved for renewing the direct chats, milliseconds: an hour.
 const LEADER_FIRST_MS: u64 = 60 * 60 * 1_000;
@@ -91,7 +91,7 @@ pub(super) async fn enter(context: &Context, home: NewHome) -> Result<(), Client
     .await?;
     contacts::tell_blocks_again(&mut *db).await?;
     for entry in &entries {
-        reentries::put(&mut *db, entry).await?;
+        displaced_chats::put(&mut *db, entry).await?;
     }
     // If the former relay is dead, nothing else leads to those who have gone the same way.
     wanted_chains::want_all_of(&mut *db, &from.domain, &to.domain).await?;
@@ -132,14 +132,18 @@ async fn tell_inviters(db: &mut SqliteConnection, owner: &Owner, home: &NewHome)
 }
 
 /// Returns how this device gets back into each chat. Claims are signed now, while it still has the state of the rooms.
-async fn plan_reentries(tx: &mut Tx<'_>, owner: &Owner, home: &NewHome) -> Result<Vec<Reentry>, ClientError> {
-    let (earlier, new) = (reentries::all(tx.db()?).await?, home.account.home());
+async fn plan_reentries(
+    tx: &mut Tx<'_>,
+    owner: &Owner,
+    home: &NewHome,
+) -> Result<Vec<DisplacedChat>, ClientError> {
+    let (earlier, new) = (displaced_chats::all(tx.db()?).await?, home.account.home());
     let homes = former_aliases::homes(tx.db()?, &owner.account.now()).await?;
     let mut entries = Vec::new();
     for room in room::open_chats(tx.db()?).await? {
         if !room.is_group() {
             let due = if home.leads { Millis(0) } else { clock::now().after(LEADER_FIRST_MS) };
-            entries.push(Reentry { due, ..Reentry::direct(room.room) });
+            entries.push(DisplacedChat { due, ..DisplacedChat::direct(room.room) });
             continue;
         }
         // Nobody may have used the claim of the previous move yet.
@@ -160,7 +164,7 @@ async fn plan_reentries(tx: &mut Tx<'_>, owner: &Owner, home: &NewHome) -> Resul
         let founds = is_owner
             && (home.leads || room.state == RoomState::Founding)
             && (is_stuck || home.keys.is_none() && room.hub != *new && homes.contains(&room.hub));
-        entries.push(Reentry { room: room.room, claim, founds, attempts: 0, due: Millis(0) });
+        entries.push(DisplacedChat { room: room.room, claim, founds, attempts: 0, due: Millis(0) });
     }
     Ok(entries)
 }

@@ -5,7 +5,7 @@ use posthouse_spec::{Millis, RoomId};
 use crate::error::VaultError;
 use crate::vault::account::records;
 use crate::vault::db::sql::SqliteConnection;
-use crate::vault::messages::foreign;
+use crate::vault::messages::imported;
 
 fn prefix(chat: &RoomId) -> String {
     format!("import-chat/{chat}/")
@@ -26,7 +26,7 @@ pub(super) async fn set(
 pub(crate) async fn latest(db: &mut SqliteConnection, chat: &RoomId) -> Result<Option<String>, VaultError> {
     let (prefix, mut latest) = (prefix(chat), None);
     for record in records::beginning_with(db, &prefix).await? {
-        if !foreign::is_removed(db, record.name.trim_start_matches(&prefix)).await? {
+        if !imported::is_removed(db, record.name.trim_start_matches(&prefix)).await? {
             latest = latest.max(Some((record.time, record.value)));
         }
     }

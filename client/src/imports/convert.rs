@@ -5,10 +5,10 @@ use posthouse_import::{Attachment, ChatSummary, Kind, Message, MessageKey};
 use posthouse_spec::limits::{MAX_FILES, MAX_TEXT};
 use posthouse_spec::{MessageId, Millis};
 
-use super::export::{label, millis};
+use super::source::{label, millis};
 use crate::model::import::Origin;
 use crate::model::room::MessageKind;
-use crate::vault::messages::foreign::{ABSENT, ForeignMessage, Place};
+use crate::vault::messages::imported::{ABSENT, ForeignMessage, Place};
 
 /// Maximum length of a text beside files, bytes. The rest is for the names of those that turn out to be damaged.
 const MAX_CAPTION: usize = 16 * 1024;

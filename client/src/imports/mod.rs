@@ -1,6 +1,6 @@
 //! Chats from other programs. [`posthouse_import`] reads an export twice.
 //!
-//! - [`export`] makes the preview of the first reading.
+//! - [`source`] makes the preview of the first reading.
 //! - [`convert`] turns the records of the second one into messages, and [`run`] stores them in batches. Their ids follow from the
 //!   export and the chat, so an import that is repeated adds only what is missing.
 //!
@@ -8,6 +8,6 @@
 
 pub(crate) mod choices;
 mod convert;
-pub(crate) mod export;
 mod files;
 pub(crate) mod run;
+pub(crate) mod source;

@@ -9,7 +9,7 @@ use posthouse_runtime::time::Instant;
 use posthouse_spec::RoomId;
 
 use super::convert::{Common, Converter, add_line};
-use super::export::{ChatExport, refusal};
+use super::source::{ChatExport, refusal};
 use super::{choices, files};
 use crate::clock;
 use crate::context::Context;
@@ -20,7 +20,7 @@ use crate::files::seal::SealedFile;
 use crate::model::import::{ImportOutcome, ImportProgress, Origin};
 use crate::vault::account::{import_parts, records};
 use crate::vault::files::blobs;
-use crate::vault::messages::foreign::{self, ForeignMessage, ImportRecord, Place};
+use crate::vault::messages::imported::{self, ForeignMessage, ImportRecord, Place};
 use crate::vault::rooms::chat_log;
 
 /// Time after which a batch is stored, however few messages it has.
@@ -59,9 +59,9 @@ pub(crate) async fn import(
 
 /// Deletes the messages and files of removed imports and cleared chats.
 pub(crate) async fn remove_pending(context: &Context) -> Result<(), ClientError> {
-    while foreign::any_removed(context.vault.read().await?.db()?).await? {
+    while imported::any_removed(context.vault.read().await?.db()?).await? {
         let mut tx = context.vault.begin().await?;
-        foreign::remove_some(tx.db()?).await?;
+        imported::remove_some(tx.db()?).await?;
         tx.commit().await?;
         delete_unused(&context.vault).await?;
     }
@@ -93,7 +93,7 @@ impl<'a> Run<'a> {
         total: u64,
     ) -> Result<Self, ClientError> {
         let (program, now) = (export.program().to_owned(), context.signals.correct_time(clock::now()));
-        let earlier = foreign::list(context.vault.read().await?.db()?).await?;
+        let earlier = imported::list(context.vault.read().await?.db()?).await?;
         let continued = earlier
             .into_iter()
             .find(|it| !it.complete && it.name == export.name && it.program == program)
@@ -122,7 +122,7 @@ impl<'a> Run<'a> {
 
     async fn add(&mut self, mut message: ForeignMessage, files: Vec<Attachment>) -> Result<(), ClientError> {
         let (count, mut all) = (files.len(), Vec::new());
-        if count > 0 && foreign::is_new(self.context.vault.read().await?.db()?, &message, count).await? {
+        if count > 0 && imported::is_new(self.context.vault.read().await?.db()?, &message, count).await? {
             for file in files {
                 if let Some((stored, sealed)) =
                     files::encrypt(self.context, self.export.export.clone(), file.clone(), count).await?
@@ -147,14 +147,14 @@ impl<'a> Run<'a> {
             (self.context, &self.common.origin.import, clock::now());
         let mut tx = vault.begin().await?;
         let db = tx.db()?;
-        if foreign::is_removed(db, import).await? {
+        if imported::is_removed(db, import).await? {
             return Err(interrupted(self.export, "the import was removed meanwhile"));
         }
         let is_shared = owner.account.now().devices().len() > 1;
         let (mut kept, mut changed, mut has_own) = (Vec::new(), BTreeSet::new(), false);
         for (mut message, files) in self.batch.drain(..) {
             message.imported = self.context.signals.correct_time(now);
-            let Some(stored) = foreign::store(db, owner, &message).await? else {
+            let Some(stored) = imported::store(db, owner, &message).await? else {
                 self.outcome.known += 1;
                 continue;
             };
@@ -177,7 +177,7 @@ impl<'a> Run<'a> {
         // An import that only completes messages is not listed: its removal would delete nothing.
         if self.outcome.import.as_ref().map_or(has_own, |_| is_last) {
             self.record.complete = is_last;
-            foreign::set_record(db, import, &self.record, now).await?;
+            imported::set_record(db, import, &self.record, now).await?;
             self.outcome.import = Some(import.clone());
         }
         if self.outcome.import.is_some() {

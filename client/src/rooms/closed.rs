@@ -17,7 +17,7 @@ use crate::vault::messages::message;
 use crate::vault::messages::order::EventTime;
 use crate::vault::rooms::room::RoomRow;
 use crate::vault::rooms::{
-    changes, decided_rights, members, own_commits, own_key_packages, rejoins, room, teams,
+    changes, decided_rights, lost_states, members, own_commits, own_key_packages, room, teams,
 };
 
 /// Closes a room. Its history is kept.
@@ -98,7 +98,7 @@ pub(crate) async fn fail_waiting(
 
 /// Stops writing in a direct room. It is still read, and the chat continues in another one.
 pub(crate) async fn retire_direct(tx: &mut ClientTx<'_>, room: &RoomId) -> Result<(), ClientError> {
-    rejoins::remove(tx.vault.db()?, room).await?;
+    lost_states::remove(tx.vault.db()?, room).await?;
     room::set_state(tx.vault.db()?, room, RoomState::Broken, Some(RoomSummary::REPLACED)).await?;
     tx.work = true;
     Ok(())

@@ -20,9 +20,9 @@ use crate::model::event::Event;
 use crate::model::invite_link::JoinState;
 use crate::model::room_change::ChangeState;
 use crate::model::room_summary::RoomState;
-use crate::rooms::admission;
 use crate::rooms::client_tx::ClientTx;
-use crate::rooms::own_commit::failed;
+use crate::rooms::commits::own_commit::failed;
+use crate::rooms::members::link_applicants;
 use crate::vault::rooms::applicants::{ApplicantRow, ApplicantState};
 use crate::vault::rooms::joins::JoinRow;
 use crate::vault::rooms::{applicants, cards, changes, invite_links, joins, room, roster_checks};
@@ -180,7 +180,7 @@ async fn check(context: &Context, emitter: &Emitter, applicant: ApplicantRow) ->
     });
     match (now, theirs) {
         (Some(now), Some(known)) => match verification::update_contact(tx.vault.db()?, &known).await {
-            Ok(()) => admission::decide(&mut tx, now, is_outsider).await?,
+            Ok(()) => link_applicants::decide(&mut tx, now, is_outsider).await?,
             Err(error @ ClientError::Vault(_)) => return Err(error),
             Err(error) => {
                 tx.notice("account-changed", error.to_string(), Some(now.room));
@@ -215,7 +215,7 @@ async fn settle_admitted(context: &Context, emitter: &Emitter) -> Result<(), Cli
         match change.map_or(ChangeState::Done, |change| change.state) {
             ChangeState::Waiting | ChangeState::Deciding => {}
             ChangeState::Done => applicants::put(tx.vault.db()?, &closed(applicant)).await?,
-            ChangeState::Refused => admission::take_back(&mut tx, applicant).await?,
+            ChangeState::Refused => link_applicants::take_back(&mut tx, applicant).await?,
         }
     }
     finish(context, emitter, tx).await

@@ -8,7 +8,7 @@ use crate::clock;
 use crate::context::Context;
 use crate::error::ClientError;
 use crate::rooms::client_tx::ClientTx;
-use crate::rooms::device_room;
+use crate::rooms::own_devices::device_room;
 use crate::vault::account::records;
 
 /// Minimum time between two batches.

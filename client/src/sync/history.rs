@@ -16,7 +16,7 @@ use crate::enrol::history_transfer::{HistoryReceiver, HistorySender, Progress, o
 use crate::error::ClientError;
 use crate::model::event::{Event, HistoryProgress, Notice};
 use crate::rooms::client_tx::ClientTx;
-use crate::rooms::device_room_history;
+use crate::rooms::own_devices::device_room_history;
 use crate::vault::account::history_transfers;
 use crate::vault::account::history_transfers::{HistoryRequest, IncomingHistory, OutgoingHistory};
 use crate::vault::rooms::room;

@@ -25,10 +25,10 @@ use crate::history::import::Lines;
 use crate::imports::run::remove_pending;
 use crate::model::event::{Event, Notice};
 use crate::model::file::StoredFile;
-use crate::rooms::clearing;
+use crate::rooms::own_devices::clearing;
 use crate::vault::account::import_parts::{self, Part};
 use crate::vault::account::records;
-use crate::vault::messages::foreign::{self, ForeignMessage};
+use crate::vault::messages::imported::{self, ForeignMessage};
 use crate::vault::messages::message;
 use crate::vault::rooms::chat_log;
 
@@ -88,7 +88,7 @@ pub(super) async fn is_done(context: &Context) -> Result<bool, ClientError> {
     let db = reader.db()?;
     let has_work = !import_parts::queued(db, 0, 1).await?.is_empty()
         || import_parts::next(db).await?.is_some()
-        || foreign::any_removed(db).await?;
+        || imported::any_removed(db).await?;
     Ok(!has_work)
 }
 
@@ -126,7 +126,7 @@ async fn give(context: &Context) -> Result<bool, ClientError> {
     }
     let mut tx = context.vault.begin().await?;
     if let Some((import, file)) = uploaded
-        && !foreign::is_removed(tx.db()?, &import).await?
+        && !imported::is_removed(tx.db()?, &import).await?
     {
         import_parts::publish(tx.db()?, &import, &file, clock::now()).await?;
     }
@@ -203,12 +203,12 @@ async fn take(context: &Context, part: &Part) -> Result<bool, ClientError> {
             records::find(db, &format!("{}{}", clearing::PREFIX, hex::encode(message.place.id()))).await?;
         let is_cleared =
             cleared.as_ref().and_then(clearing::read).is_some_and(|cleared| cleared.at >= message.imported);
-        if is_cleared || foreign::is_removed(db, &message.origin.import).await? {
+        if is_cleared || imported::is_removed(db, &message.origin.import).await? {
             continue;
         }
-        match foreign::store(db, &context.owner, message).await? {
+        match imported::store(db, &context.owner, message).await? {
             Some(_) => _ = chats.insert(message.place.id()),
-            None => foreign::settle_import(db, message).await?,
+            None => imported::settle_import(db, message).await?,
         }
     }
     for chat in chats {

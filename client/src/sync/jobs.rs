@@ -14,7 +14,9 @@ use tokio::sync::Mutex;
 use super::emitter::Emitter;
 use super::outcome::Outcome;
 use super::teams::TeamWatch;
-use super::{account_chains, cards, former_homes, pending, people, reentry, rejoin, room_changes, rosters};
+use super::{
+    account_chains, cards, displaced_chats, former_homes, lost_state, pending, people, room_changes, rosters,
+};
 use crate::clock;
 use crate::context::Context;
 use crate::error::ClientError;
@@ -35,7 +37,7 @@ pub(super) enum Key {
     /// Find out whether the relay has lost commits of a group.
     Examine(RoomId),
     /// Enter a chat again after a move.
-    Reentry(RoomId),
+    DisplacedChat(RoomId),
     /// Catch up with a room, or rejoin it.
     Rejoin(RoomId),
     /// Verify an invitation, and join its room.
@@ -114,18 +116,18 @@ pub(super) async fn due<'a>(
     for suspect in suspects.into_iter().filter(|suspect| suspect.due <= now) {
         jobs.push(Job::plain(Key::Examine(suspect.room), None, rosters::examine(context, emitter, suspect)));
     }
-    for entry in reentry::due(context).await? {
+    for entry in displaced_chats::due(context).await? {
         jobs.push(Job::plain(
-            Key::Reentry(entry.room),
+            Key::DisplacedChat(entry.room),
             hub(entry.room).await?,
-            reentry::attempt(context, emitter, entry),
+            displaced_chats::attempt(context, emitter, entry),
         ));
     }
-    for row in rejoin::due(context).await? {
+    for row in lost_state::due(context).await? {
         jobs.push(Job::plain(
             Key::Rejoin(row.room),
             hub(row.room).await?,
-            rejoin::advance(context, emitter, row),
+            lost_state::advance(context, emitter, row),
         ));
     }
     for request in invitations.into_iter().flatten() {

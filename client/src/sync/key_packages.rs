@@ -11,7 +11,7 @@ use reqwest::Method;
 
 use crate::context::Context;
 use crate::error::ClientError;
-use crate::rooms::key_packages::leaf_identity;
+use crate::rooms::commits::key_packages::leaf_identity;
 use crate::vault::rooms::own_key_packages;
 use crate::vault::rooms::own_key_packages::Pending;
 

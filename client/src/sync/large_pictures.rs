@@ -11,7 +11,7 @@ use crate::clock;
 use crate::context::Context;
 use crate::error::ClientError;
 use crate::files::announcement::upload_chunk;
-use crate::rooms::large_picture;
+use crate::rooms::profiles::large_picture;
 use crate::vault::files::large_pictures::{self, LargePicture};
 
 /// Delay after a temporary failure, and minimum interval between two uploads, milliseconds: five minutes.

@@ -14,12 +14,13 @@ use crate::identity::{manifest_chain, verification};
 use crate::model::event::Event;
 use crate::model::room_summary::RoomState;
 use crate::rooms::client_tx::ClientTx;
-use crate::rooms::direct_room::DirectRoomOutcome;
-use crate::rooms::{decrypt, direct_room};
+use crate::rooms::commits::direct_room;
+use crate::rooms::commits::direct_room::DirectRoomOutcome;
+use crate::rooms::inbound::decrypt;
 use crate::vault::delivery::outbox;
 use crate::vault::files::uploads;
 use crate::vault::messages::{deferred, message};
-use crate::vault::rooms::{rejoins, room};
+use crate::vault::rooms::{lost_states, room};
 
 /// Number of waiting items that are read at once.
 const PAGE: u32 = 64;
@@ -41,11 +42,11 @@ pub(super) async fn drain_room(context: &Context, emitter: &Emitter, id: RoomId)
         tx.work &= deferred::load(tx.vault.db()?, &id).await?.items < waited;
         if room.state == RoomState::Active
             && decrypt::is_cut_off(&mut tx, &room).await?
-            && !rejoins::is_wanted(tx.vault.db()?, &id).await?
+            && !lost_states::is_wanted(tx.vault.db()?, &id).await?
         {
             // An item of a later epoch arrived, and the commits that lead there did not.
-            rejoins::begin(tx.vault.db()?, &id, false, Millis::default()).await?;
-            tx.work |= rejoins::is_wanted(tx.vault.db()?, &id).await?;
+            lost_states::begin(tx.vault.db()?, &id, false, Millis::default()).await?;
+            tx.work |= lost_states::is_wanted(tx.vault.db()?, &id).await?;
         }
     }
     let (events, work) = tx.commit().await?;

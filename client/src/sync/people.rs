@@ -25,22 +25,21 @@ use crate::identity::{manifest_chain, verification};
 use crate::model::event::{Event, Notice};
 use crate::model::person::Request;
 use crate::rooms::client_tx::ClientTx;
-use crate::rooms::decrypt::drain_with;
-use crate::rooms::join::join;
-use crate::rooms::welcome::{hint, is_theirs, predates_revocation};
+use crate::rooms::inbound::decrypt::drain_with;
+use crate::rooms::members::join::join;
+use crate::rooms::members::welcome::{hint, is_theirs, predates_revocation};
 use crate::vault::delivery::outbox;
 use crate::vault::messages::deferred;
 use crate::vault::people::requests::{Answer, RequestRow};
 use crate::vault::people::{contacts, requests};
-use crate::vault::rooms::reentries;
-use crate::vault::rooms::roster_checks;
+use crate::vault::rooms::{displaced_chats, roster_checks};
 
 /// Reports new and removed blocks to the relay.
 pub(super) async fn tell_blocks(context: &Context) -> Result<(), ClientError> {
     let unsynced = contacts::unsynced(context.vault.read().await?.db()?).await?;
     for (account, blocked) in unsynced {
         // They may be the member who lets this account back into a group, and a new relay would withhold that invitation.
-        if blocked && reentries::has_group_with(context.vault.read().await?.db()?, &account).await? {
+        if blocked && displaced_chats::has_group_with(context.vault.read().await?.db()?, &account).await? {
             continue;
         }
         let method = if blocked { Method::PUT } else { Method::DELETE };

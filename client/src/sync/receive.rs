@@ -18,17 +18,18 @@ use crate::error::ClientError;
 use crate::model::event::Event;
 use crate::model::message::Message;
 use crate::rooms::client_tx::{ClientTx, ItemOutcome};
-use crate::rooms::devices::Urgency;
+use crate::rooms::members::devices::Urgency;
 
-use crate::rooms::membership::left_behind;
-use crate::rooms::{cards, decrypt, desync, devices, lost_messages, welcome};
+use crate::rooms::inbound::{cards, decrypt};
+use crate::rooms::members::{devices, welcome};
+use crate::rooms::moving::membership::left_behind;
+use crate::rooms::repair::{desync, lost_messages};
 use crate::vault::account::owner;
 use crate::vault::messages::message;
 use crate::vault::people::requests::{Answer, RequestRow};
 use crate::vault::people::{account_news, contacts, requests, wanted_chains};
-use crate::vault::rooms::room;
 use crate::vault::rooms::room::RoomRow;
-use crate::vault::rooms::roster_checks;
+use crate::vault::rooms::{room, roster_checks};
 
 /// Time after which a transaction ends if another task waits for the vault, so that the user does not wait for a whole batch.
 const TURN: Duration = Duration::from_millis(20);

@@ -9,12 +9,11 @@ use super::emitter::Emitter;
 use crate::clock;
 use crate::context::Context;
 use crate::error::ClientError;
-use crate::rooms::change;
 use crate::rooms::client_tx::ClientTx;
-use crate::rooms::owners;
+use crate::rooms::commits::change;
+use crate::rooms::members::owners;
 use crate::vault::db::deadlines;
-use crate::vault::rooms::successors;
-use crate::vault::rooms::{changes, memberships};
+use crate::vault::rooms::{changes, memberships, successors};
 
 /// Minimum wait until the next change. Prevents a busy loop after a change of the clock.
 const MIN_WAIT: Duration = Duration::from_millis(10);

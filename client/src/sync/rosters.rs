@@ -23,9 +23,10 @@ use crate::error::{ClientError, VaultError};
 use crate::identity::verification;
 use crate::model::room_summary::RoomState;
 use crate::rooms::client_tx::ClientTx;
-use crate::rooms::owners;
-use crate::rooms::successor::Purpose;
-use crate::rooms::{decrypt, leaving, membership, moved_accounts, readmission, successor, suspended_moves};
+use crate::rooms::inbound::decrypt;
+use crate::rooms::members::{leaving, owners};
+use crate::rooms::moving::successor::Purpose;
+use crate::rooms::moving::{membership, moved_accounts, moved_members, successor, suspended_moves};
 use crate::vault::account::owner::Owner;
 use crate::vault::account::records;
 use crate::vault::db::sql::SqliteConnection;
@@ -33,10 +34,12 @@ use crate::vault::delivery::missing;
 use crate::vault::delivery::sent_counts::{self, Marker};
 use crate::vault::messages::deferred;
 use crate::vault::people::{requests, wanted_chains};
-use crate::vault::rooms::reentries::Reentry;
+use crate::vault::rooms::displaced_chats::DisplacedChat;
 use crate::vault::rooms::room::RoomRow;
 use crate::vault::rooms::roster_checks::SuspectRoom;
-use crate::vault::rooms::{contexts, invite_links, members, reentries, rejoins, room, roster_checks, teams};
+use crate::vault::rooms::{
+    contexts, displaced_chats, invite_links, lost_states, members, room, roster_checks, teams,
+};
 
 /// Interval between two comparisons for which there is no other reason, milliseconds: a day.
 const INTERVAL_MS: u64 = 24 * 60 * 60 * 1_000;
@@ -96,7 +99,7 @@ pub(super) async fn compare_all(context: &Context, emitter: &Emitter) -> Result<
         for room in room::open_chats(db).await?.iter().filter(|room| room.state == RoomState::Active) {
             // Either this device or the relay has missed commits. The relay's log tells which.
             if listed.get(&room.room) != Some(&room.epoch) {
-                rejoins::begin(db, &room.room, false, now.after(FIRST_WAIT_MS)).await?;
+                lost_states::begin(db, &room.room, false, now.after(FIRST_WAIT_MS)).await?;
             }
         }
         if hastened.is_none() {
@@ -323,9 +326,9 @@ async fn recover(
         let leaf = tx.vault.room(id)?.0.members().into_iter().find(|leaf| leaf.member.device == device);
         let leaves = List::new(Vec::from_iter(leaf.map(|leaf| leaf.claim.leaf_key))).unwrap_or_default();
         let claim = Some(renewal_claim(tx.owner, id, leaves));
-        reentries::put(
+        displaced_chats::put(
             tx.vault.db()?,
-            &Reentry { room: *id, claim, founds: false, attempts: 0, due: Millis(0) },
+            &DisplacedChat { room: *id, claim, founds: false, attempts: 0, due: Millis(0) },
         )
         .await?;
         roster_checks::end_suspicion(tx.vault.db()?, id).await?;
@@ -344,7 +347,7 @@ async fn recover(
         .await?
         .map_or(Role::Member, |context| context.role(&tx.owner.account.id()));
     let can_recover = is_known && members.iter().any(|member| member.row.home != *own);
-    let wait = readmission::founding_delay(role, members.len()) + if can_recover { RECOVERY_MS } else { 0 };
+    let wait = moved_members::founding_delay(role, members.len()) + if can_recover { RECOVERY_MS } else { 0 };
     roster_checks::set_kept(tx.vault.db()?, id, kept, now.after(wait)).await?;
     if has_waited {
         successor::found(tx, room, Purpose::Heal).await?;

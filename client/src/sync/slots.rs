@@ -23,7 +23,7 @@ use crate::model::event::Event;
 use crate::model::presence::TypingUpdate;
 use crate::model::room_summary::RoomState;
 use crate::rooms::client_tx::{ClientTx, ItemOutcome};
-use crate::rooms::{authorship, slots};
+use crate::rooms::inbound::{authorship, slots};
 use crate::vault::account::privacy;
 use crate::vault::delivery::slot_state;
 use crate::vault::people::contacts;

@@ -24,15 +24,15 @@ use crate::context::Context;
 use crate::error::{ClientError, VaultError};
 use crate::model::event::{Event, Notice};
 use crate::rooms::client_tx::ClientTx;
-use crate::rooms::notes::keep_if_alone;
-use crate::rooms::{counts, desync, lost_messages};
+use crate::rooms::own_devices::notes::keep_if_alone;
+use crate::rooms::repair::{counts, desync, lost_messages};
 use crate::vault::Tx;
 use crate::vault::account::owner;
 use crate::vault::delivery::outbox::{Outgoing, PendingMessage};
 use crate::vault::delivery::{outbox, sent_ciphertexts};
 use crate::vault::messages::message::EncryptedForm;
 use crate::vault::messages::{expiry, message, order};
-use crate::vault::rooms::{rejoins, room};
+use crate::vault::rooms::{lost_states, room};
 
 /// How long the decision that ended an epoch may take through the mailbox before the relay is asked for it, milliseconds.
 const DECISION_WAIT_MS: u64 = 3_000;
@@ -215,7 +215,7 @@ impl Submitter {
             // Of this one alone: what stands behind it may have been sealed in the epoch that the relay wants.
             room::set_stale(tx.db()?, &first.room, first.epoch).await?;
             // The decision comes through the mailbox, behind what was said before it, unless it is lost.
-            rejoins::begin(tx.db()?, &first.room, false, clock::now().after(DECISION_WAIT_MS)).await?;
+            lost_states::begin(tx.db()?, &first.room, false, clock::now().after(DECISION_WAIT_MS)).await?;
         }
         for item in &items {
             if first.is_some_and(|first| first.room == item.room) {

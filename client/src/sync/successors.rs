@@ -16,16 +16,15 @@ use crate::identity::verification;
 use crate::model::event::{Event, Notice};
 use crate::model::moving::ChatNotice;
 use crate::rooms::client_tx::ClientTx;
-use crate::rooms::membership::left_behind;
-use crate::rooms::offers;
-use crate::rooms::offers::Verdict;
-use crate::rooms::{leavers, leaving, postponed, readmission, refused_offers, room_events};
-use crate::rooms::{unsettled_moves, welcome};
+use crate::rooms::members::{leaving, welcome};
+use crate::rooms::moving::membership::left_behind;
+use crate::rooms::moving::offers::Verdict;
+use crate::rooms::moving::{leavers, moved_members, offers, postponed, refused_offers, unsettled_moves};
+use crate::rooms::room_events;
 use crate::vault::people::contacts::Relationship;
 use crate::vault::people::requests::{Answer, RequestRow};
 use crate::vault::people::{contacts, requests};
-use crate::vault::rooms::room;
-use crate::vault::rooms::successors;
+use crate::vault::rooms::{room, successors};
 
 /// Time that a founder has to step down before the user is asked, milliseconds.
 const STEP_DOWN_MS: u64 = 15_000;
@@ -101,7 +100,7 @@ pub(super) async fn admit(
                 room_events::put_notice(&mut tx, &succession.previous, offer).await?;
                 // Whether an owner yields to somebody who has taken the group over is a person's decision.
                 if offers::is_owner_in(&mut tx, request).await? {
-                    readmission::plan_counter_move(&mut tx, &chat).await?;
+                    moved_members::plan_counter_move(&mut tx, &chat).await?;
                 }
             }
         }

@@ -15,15 +15,14 @@ use super::emitter::Emitter;
 use crate::context::Context;
 use crate::error::{ClientError, VaultError};
 use crate::rooms::client_tx::ClientTx;
-use crate::rooms::desync;
-use crate::rooms::gone_owners;
-use crate::rooms::team_changes;
-use crate::rooms::team_changes::Lists;
+use crate::rooms::members::gone_owners;
+use crate::rooms::repair::desync;
+use crate::rooms::teams::team_changes;
+use crate::rooms::teams::team_changes::Lists;
 use crate::vault::people::requests;
-use crate::vault::rooms::members;
 use crate::vault::rooms::room::RoomRow;
 use crate::vault::rooms::teams::{KnownTeam, TeamKey};
-use crate::vault::rooms::{contexts, room, teams};
+use crate::vault::rooms::{contexts, members, room, teams};
 use crate::{clock, directory};
 
 /// Interval for a device that manages a group. Newcomers wait for it.

@@ -54,7 +54,7 @@ pub(crate) async fn work(context: &Context, events: mpsc::Sender<Event>) -> Resu
         }
     }
     super::room_changes::step_down(context).await?;
-    super::rejoin::ask(context).await
+    super::lost_state::ask(context).await
 }
 
 /// Drops an invitation.

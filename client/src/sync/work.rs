@@ -18,7 +18,7 @@ use super::emitter::Emitter;
 use super::jobs::{Key, Running};
 use super::notices::Notices;
 use super::outcome::Outcome;
-use super::{colleagues, device_room, jobs, key_packages, people, rejoin, room_changes};
+use super::{colleagues, device_room, jobs, key_packages, lost_state, people, room_changes};
 use crate::clock;
 use crate::context::Context;
 use crate::enrol::account_chain;
@@ -26,12 +26,15 @@ use crate::error::ClientError;
 use crate::identity::{first_contact, verification};
 use crate::model::event::{Event, Notice};
 use crate::rooms::client_tx::ClientTx;
-use crate::rooms::{account_changes, content, lost_messages, membership, postponed};
+use crate::rooms::inbound::content;
+use crate::rooms::members::account_changes;
+use crate::rooms::moving::{membership, postponed};
+use crate::rooms::repair::lost_messages;
 use crate::vault::account::own_move::MoveStage;
 use crate::vault::account::{former_homes, own_move};
 use crate::vault::delivery::{missing, sent_counts};
 use crate::vault::people::account_news;
-use crate::vault::rooms::{expected_arrivals, reentries, roster_checks};
+use crate::vault::rooms::{displaced_chats, expected_arrivals, roster_checks};
 
 /// Timeout for the manifest of another domain in a continuous sync.
 const COMPARE_TIMEOUT: Duration = Duration::from_secs(8);
@@ -221,7 +224,7 @@ impl Worker<'_> {
         for notice in first_contact::warnings(context, &mut self.warned).await? {
             emitter.emit(Event::Notice(notice)).await;
         }
-        rejoin::ask(context).await?;
+        lost_state::ask(context).await?;
         if let Err(error) = Box::pin(colleagues::update(context)).await {
             retry |= self.handle_error(error).await?;
         }
@@ -233,7 +236,7 @@ impl Worker<'_> {
         let mut times = vec![roster_checks::due(reader.db()?).await?];
         times.extend(roster_checks::suspects(reader.db()?).await?.iter().map(|suspect| suspect.due));
         times.extend(former_homes::untold(reader.db()?).await?.iter().map(|home| home.due));
-        times.extend(reentries::all(reader.db()?).await?.iter().map(|entry| entry.due));
+        times.extend(displaced_chats::all(reader.db()?).await?.iter().map(|entry| entry.due));
         drop(reader);
         let next =
             times.into_iter().filter(|due| *due > began).chain(self.dues.values().copied()).chain(gaps).min();
@@ -241,7 +244,7 @@ impl Worker<'_> {
         let waits = [
             next.map(|due| Duration::from_millis(due.0.saturating_sub(clock::now().0))),
             room_changes::next_due(context, began).await?,
-            rejoin::next_due(context, began).await?,
+            lost_state::next_due(context, began).await?,
             first_contact::next_due(context, began).await?,
             self.device_sync.due(),
             self.notices.due(),

@@ -5,7 +5,7 @@ use super::hub::Hub;
 use super::successors::four;
 use super::world::World;
 use crate::rooms::client_tx::ClientTx;
-use crate::rooms::membership::arrivals;
+use crate::rooms::moving::membership::arrivals;
 use crate::vault::rooms::awaited_members::{self, AwaitedMember};
 use crate::vault::rooms::{expected_arrivals, room, roster_checks};
 use crate::{RoomChange, clock};

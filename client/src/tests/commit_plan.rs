@@ -6,8 +6,8 @@ use posthouse_spec::account::Invited;
 use posthouse_spec::room::{RelayRef, Role, RoomContext, RoomKind, Suite};
 use posthouse_spec::{AccountId, DeviceId, Domain, KeyPackageHash, Lineage, Millis, RoomId, Ticket};
 
-use crate::rooms::key_packages::CheckedKeyPackage;
-use crate::rooms::plan::{Plan, RoomView, plan};
+use crate::rooms::commits::key_packages::CheckedKeyPackage;
+use crate::rooms::commits::plan::{Plan, RoomView, plan};
 use crate::vault::rooms::changes::ChangeRow;
 use crate::{ChangeState, ChangeStatus, RoomChange, Who};
 

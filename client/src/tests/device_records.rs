@@ -7,7 +7,7 @@ use crate::clock;
 use crate::model::message::Conversation;
 use crate::model::presence::PrivacyChange;
 use crate::rooms::client_tx::ClientTx;
-use crate::rooms::device_room;
+use crate::rooms::own_devices::device_room;
 use crate::vault::account::records;
 use crate::vault::account::records::Record;
 

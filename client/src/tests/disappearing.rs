@@ -5,14 +5,13 @@ use posthouse_spec::client::Delivery;
 
 use super::message_actions::{carry, found, history, letters};
 use super::world::{Person, World};
-use crate::Conversation;
-use crate::clock;
 use crate::history::retention::{delete_expired, delete_old};
 use crate::model::event::Event;
 use crate::rooms::client_tx::ClientTx;
-use crate::rooms::device_room;
+use crate::rooms::own_devices::device_room;
 use crate::vault::account::records::{self, Record};
 use crate::vault::db::sql;
+use crate::{Conversation, clock};
 
 /// The timer in these tests, milliseconds.
 const HOUR: u64 = 60 * 60 * 1000;

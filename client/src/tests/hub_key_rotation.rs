@@ -12,7 +12,7 @@ use crate::identity::manifest_chain::{follow_for_record, follow_relay};
 use crate::identity::verification::ask_relay;
 use crate::model::event::Event;
 use crate::rooms::client_tx::ClientTx;
-use crate::rooms::decrypt;
+use crate::rooms::inbound::decrypt;
 use crate::vault::people::relays;
 use crate::vault::rooms::room;
 

@@ -5,14 +5,13 @@ use posthouse_spec::limits::RETENTION_MS;
 use posthouse_spec::{Epoch, Millis, RoomId};
 
 use super::world::{Founded, Person, World};
-use crate::ClientError;
-use crate::clock;
 use crate::model::event::Event;
 use crate::model::message::MessageState;
-use crate::rooms::own_commit;
+use crate::rooms::commits::own_commit;
 use crate::sync::testing;
 use crate::vault::db::sql;
 use crate::vault::people::requests;
+use crate::{ClientError, clock};
 
 /// Creates two people with a common room.
 async fn friends(world: &World) -> (Person, Person, Founded) {

@@ -11,11 +11,9 @@ use super::group_helpers::{change, events, group, lines, member, outcome, says, 
 use super::hub::Hub;
 use super::world::{Person, World};
 use crate::model::event::Event;
-use crate::model::message::Conversation;
-use crate::model::message::MessageState;
-use crate::model::message::Page;
+use crate::model::message::{Conversation, MessageState, Page};
 use crate::model::room_summary::RoomState;
-use crate::rooms::desync;
+use crate::rooms::repair::desync;
 use crate::sync::testing::SubmitConnection;
 use crate::vault::db::sql;
 use crate::vault::rooms::room::{self, RoomRow};

@@ -9,8 +9,7 @@ use super::successors::four;
 use super::world::{Person, World};
 use crate::identity::verification;
 use crate::rooms::client_tx::ClientTx;
-use crate::rooms::membership::left_behind;
-use crate::rooms::membership::received_cards;
+use crate::rooms::moving::membership::{left_behind, received_cards};
 use crate::vault::rooms::{cards, removal_cards, room};
 use crate::{RoomChange, RoomState, clock};
 

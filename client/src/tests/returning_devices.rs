@@ -9,12 +9,11 @@ use posthouse_spec::{Millis, RoomId};
 use super::group_helpers::{lines, says, state, wanted};
 use super::hub::Hub;
 use super::world::{Person, World};
-use crate::clock;
 use crate::model::room_summary::RoomState;
-use crate::rooms::key_packages::{CheckedKeyPackage, DEFAULT_SUITE, check_key_packages};
-use crate::sync;
+use crate::rooms::commits::key_packages::{CheckedKeyPackage, DEFAULT_SUITE, check_key_packages};
 use crate::vault::people::requests;
 use crate::vault::rooms::leaf_renewals;
+use crate::{clock, sync};
 
 /// Returns a claimed key package of a person's device.
 async fn claimed(of: &Person) -> Vec<CheckedKeyPackage> {

@@ -15,8 +15,8 @@ use super::world::{Person, World};
 use crate::clock;
 use crate::identity::{chains, verification};
 use crate::model::message::{Conversation, Page};
-use crate::rooms::authorship::IN_TRANSIT_MS;
-use crate::rooms::key_packages::{DEFAULT_SUITE, check_key_packages, leaf_identity};
+use crate::rooms::commits::key_packages::{DEFAULT_SUITE, check_key_packages, leaf_identity};
+use crate::rooms::inbound::authorship::IN_TRANSIT_MS;
 use crate::vault::db::sql;
 use crate::vault::people::{deleted_accounts, revocations, wanted_chains};
 

@@ -13,12 +13,13 @@ use super::world::{Person, World};
 use crate::model::right::Right;
 use crate::model::room::RoomEvent;
 use crate::rooms::client_tx::ClientTx;
-use crate::rooms::rights;
-use crate::rooms::{content, lost_messages};
+use crate::rooms::inbound::content;
+use crate::rooms::moving::rights;
+use crate::rooms::repair::lost_messages;
 use crate::vault::messages::order;
 use crate::vault::messages::unattributed::Unattributed;
 use crate::vault::rooms::{
-    admissions, cards, changes, claimed_ancestors, decided_rights, memberships, room, successors,
+    cards, changes, claimed_ancestors, decided_rights, member_since, memberships, room, successors,
 };
 use crate::{ChangeState, RoomChange, Who, clock};
 
@@ -451,7 +452,7 @@ async fn a_device_does_not_repeat_a_leave_if_another_one_has_accepted_the_invita
             let time =
                 order::believed(welcome.decided.decision.peek().expect("a decision").time, welcome.received);
             let mut tx = dave.context().vault.begin().await.expect("the vault");
-            admissions::put(tx.db().expect("the vault"), &welcome.room, time, time).await.expect("stored");
+            member_since::put(tx.db().expect("the vault"), &welcome.room, time, time).await.expect("stored");
             tx.commit().await.expect("the vault");
         }
         dave.gets(&items).await;

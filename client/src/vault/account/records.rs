@@ -27,7 +27,7 @@
 //! | `admitted/ROOM` | time at which the account became a member of a group, by the hub's clock |
 //! | `invite/LINK`, `invite/LINK/ACCOUNT` | an invite link, and what has become of an applicant. Deleting the link revokes it |
 //! | `linked/ALIAS` | account that a contact link names for an alias |
-//! | `import/IMPORT` | [an import](crate::vault::messages::foreign::ImportRecord) from another program. Deleting it removes its messages |
+//! | `import/IMPORT` | [an import](crate::vault::messages::imported::ImportRecord) from another program. Deleting it removes its messages |
 //! | `import-part/IMPORT/BLOB` | reference to a file with some of its messages |
 //! | `import-chat/ROOM/IMPORT` | the chat that continues the imported chat with this id |
 //! | `refused/ROOM` | `true`: the user refused the invitation |

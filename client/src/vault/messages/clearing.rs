@@ -37,7 +37,7 @@ macro_rules! settled {
 }
 
 /// Deletes all messages that do not wait to be sent. Returns their number, and `before` moved past them.
-/// Those from other programs can be millions, and are [deleted in steps](super::foreign::clear).
+/// Those from other programs can be millions, and are [deleted in steps](super::imported::clear).
 pub(crate) async fn all(
     db: &mut SqliteConnection,
     conversation: Option<&[u8]>,

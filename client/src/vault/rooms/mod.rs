@@ -1,6 +1,5 @@
 //! Tables of rooms: members, epochs, wanted changes and invite links.
 
-pub(crate) mod admissions;
 pub(crate) mod applicants;
 pub(crate) mod awaited_members;
 pub(crate) mod cards;
@@ -11,6 +10,7 @@ pub(crate) mod claimed_ancestors;
 pub(crate) mod contexts;
 pub(crate) mod decided_rights;
 pub(crate) mod direct_rooms;
+pub(crate) mod displaced_chats;
 pub(crate) mod epochs;
 pub(crate) mod expected_arrivals;
 pub(crate) mod facts;
@@ -19,6 +19,8 @@ pub(crate) mod invite_links;
 pub(crate) mod joins;
 pub(crate) mod key_package_claims;
 pub(crate) mod leaf_renewals;
+pub(crate) mod lost_states;
+pub(crate) mod member_since;
 pub(crate) mod members;
 pub(crate) mod memberships;
 pub(crate) mod movers;
@@ -26,8 +28,6 @@ pub(crate) mod own_commits;
 pub(crate) mod own_key_packages;
 pub(crate) mod own_settings;
 pub(crate) mod profiles;
-pub(crate) mod reentries;
-pub(crate) mod rejoins;
 pub(crate) mod removal_cards;
 pub(crate) mod room;
 pub(crate) mod roster_checks;

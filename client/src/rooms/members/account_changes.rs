@@ -1,0 +1,50 @@
+//! Lets rooms follow what has become known about an account: a move, or a chain that replaces another.
+
+use super::devices::Urgency;
+use super::{device_checks, devices};
+use crate::error::ClientError;
+use crate::model::moving::ChatNotice;
+use crate::rooms::client_tx::ClientTx;
+use crate::rooms::moving::membership;
+use crate::rooms::moving::moved_accounts::{moved_card, queue_card, tell_founder};
+use crate::rooms::room_events;
+use crate::vault::people::account_news::{self, AccountNews};
+use crate::vault::rooms::{displaced_chats, foreign_devices, members, room};
+
+/// Applies the stored news about accounts to their rooms.
+pub(crate) async fn follow_news(tx: &mut ClientTx<'_>) -> Result<(), ClientError> {
+    for AccountNews { account, notice, stale } in account_news::take_all(tx.vault.db()?).await? {
+        if let Some(notice @ ChatNotice::NotInUse { .. }) = notice {
+            let who = room_events::name(tx, &account).await?;
+            tx.notice("not-in-use", notice.line(&who), None);
+            if let Some(room) = room::direct(tx.vault.db()?, &account).await? {
+                room_events::put_notice(tx, &room.room, notice).await?;
+            }
+            continue;
+        }
+        if let Some(notice) = notice {
+            if matches!(notice, ChatNotice::AccountMoved { .. }) {
+                membership::recovered::tell_mover(tx, &account).await?;
+            } else {
+                let who = room_events::name(tx, &account).await?;
+                tx.notice("account-warning", notice.line(&who), None);
+            }
+            for room in members::chats_with(tx.vault.db()?, &account).await? {
+                room_events::put_notice(tx, &room, notice.clone()).await?;
+                tell_founder(tx, &room, &account).await?;
+            }
+        }
+        if let Some(relay) = stale
+            && let Some(chain) = tx.account_of(&account).await?
+            && let Some(card) = moved_card(&chain)
+        {
+            queue_card(tx.vault.db()?, &chain, &relay, &card).await?;
+        }
+        foreign_devices::clear_doubts(tx.vault.db()?, &account).await?;
+        device_checks::follow(tx, &account).await?;
+        devices::follow(tx, &account, Urgency::Soon).await?;
+        displaced_chats::hasten(tx.vault.db()?, &account).await?;
+        tx.work = true;
+    }
+    Ok(())
+}

@@ -1,0 +1,205 @@
+//! Shares invite links and their applicants among the account's devices, as records (spec/rooms.md, "Invite links").
+
+use posthouse_crypto::SealSecret;
+use posthouse_spec::{AccountId, Alias, DeviceId, EventHash, Millis, RoomId, SealKey};
+use serde::de::DeserializeOwned;
+use serde::{Deserialize, Serialize};
+use zeroize::{ZeroizeOnDrop, Zeroizing};
+
+use crate::error::VaultError;
+use crate::rooms::client_tx::ClientTx;
+use crate::vault::account::records;
+use crate::vault::db::columns::json_column;
+use crate::vault::db::sql::SqliteConnection;
+use crate::vault::rooms::applicants::{ApplicantRow, ApplicantState};
+use crate::vault::rooms::invite_links::LinkRow;
+use crate::vault::rooms::{applicants, invite_links, room};
+
+/// Beginning of the names of these records.
+pub(crate) const PREFIX: &str = "invite/";
+
+#[derive(PartialEq, Serialize, Deserialize, ZeroizeOnDrop)]
+struct HexSecret(String);
+
+/// The value of a link's record. It never changes, so that no device can overwrite a revocation.
+#[derive(PartialEq, Serialize, Deserialize)]
+struct SharedLink {
+    /// The address of the account. A listed link belongs to the directory of that relay, and ends when the account moves.
+    maker: Alias,
+    room: RoomId,
+    secret: HexSecret,
+    approve: bool,
+    listed: bool,
+    uses: Option<u64>,
+    head: EventHash,
+    expires: Option<Millis>,
+}
+
+/// The value of an applicant's record.
+#[derive(PartialEq, Serialize, Deserialize)]
+struct SharedApplicant {
+    alias: Alias,
+    device: DeviceId,
+    reply: SealKey,
+    asked: Millis,
+    received: Millis,
+    /// Whether the user has yet to decide.
+    waits: bool,
+    /// Number of times that the link has let this account in.
+    admissions: u32,
+}
+
+async fn value<T: DeserializeOwned>(db: &mut SqliteConnection, name: &str) -> Result<Option<T>, VaultError> {
+    Ok(records::find(db, name)
+        .await?
+        .and_then(|record| serde_json::from_str(&Zeroizing::new(record.value?)).ok()))
+}
+
+/// Stores a new link for all devices. Returns its number on this one.
+pub(crate) async fn create(tx: &mut ClientTx<'_>, link: &LinkRow, listed: bool) -> Result<u64, VaultError> {
+    let LinkRow { room, approve, uses, expires, .. } = *link;
+    let head = link.head.unwrap_or_else(|| tx.owner.account.now().head());
+    let (maker, secret) = (tx.owner.alias.clone(), HexSecret(hex::encode(link.secret.to_bytes().as_slice())));
+    let shared = SharedLink { maker, room, secret, approve, listed, uses, head, expires };
+    records::set(tx.vault.db()?, &link.record, json_column(&Some(shared))?, tx.now).await?;
+    insert(tx, link, listed).await
+}
+
+async fn insert(tx: &mut ClientTx<'_>, link: &LinkRow, listed: bool) -> Result<u64, VaultError> {
+    let id = invite_links::insert(tx.vault.db()?, link, tx.now).await?;
+    invite_links::set_listed(tx.vault.db()?, id, listed.then(Vec::new)).await?;
+    tx.work = true;
+    Ok(id)
+}
+
+/// Stores a verified applicant for all devices. `admissions` is added to the number of the link's uses.
+pub(crate) async fn put_applicant(
+    tx: &mut ClientTx<'_>,
+    applicant: &ApplicantRow,
+    admissions: i32,
+) -> Result<(), VaultError> {
+    let db = tx.vault.db()?;
+    applicants::put(db, applicant).await?;
+    let Some(link) = invite_links::by_id(db, applicant.link).await? else { return Ok(()) };
+    let ApplicantRow { account, alias, device, reply, asked, received, standing, .. } = applicant.clone();
+    let (name, waits) = (format!("{}/{account}", link.record), standing == ApplicantState::Asking);
+    // If devices handle one request at once, a decision outweighs a wait, and an admission outweighs "already a member".
+    let time = received.after(u64::from(!waits) + 2 * u64::from(admissions.unsigned_abs()));
+    let before = value::<SharedApplicant>(db, &name).await?;
+    let admissions = before.map_or(0, |before| before.admissions).saturating_add_signed(admissions);
+    let shared = SharedApplicant { alias, device, reply, asked, received, waits, admissions };
+    records::set(db, &name, json_column(&Some(shared))?, time).await
+}
+
+fn removal_record(link: &LinkRow, account: &AccountId) -> String {
+    format!("{}/{account}/removed", link.record)
+}
+
+/// Notes a removal with each link of the group, because a later device gets the links and has not seen the removal.
+pub(crate) async fn note_removal(
+    tx: &mut ClientTx<'_>,
+    chat: &RoomId,
+    account: &AccountId,
+) -> Result<(), VaultError> {
+    let db = tx.vault.db()?;
+    for link in invite_links::all(db).await? {
+        if !link.revoked
+            && link.expires.is_none_or(|expires| tx.now < expires)
+            && room::chat_id(db, &link.room).await? == *chat
+        {
+            records::set(db, &removal_record(&link, account), Some("true".to_owned()), tx.now).await?;
+            tx.work = true;
+        }
+    }
+    Ok(())
+}
+
+/// Checks whether an applicant was removed from the group while their link was valid.
+pub(crate) async fn was_removed(
+    db: &mut SqliteConnection,
+    applicant: &ApplicantRow,
+) -> Result<bool, VaultError> {
+    let Some(link) = invite_links::by_id(db, applicant.link).await? else { return Ok(false) };
+    Ok(value(db, &removal_record(&link, &applicant.account)).await? == Some(true))
+}
+
+/// Applies a record of another device. Returns the applicant if it tells of a new one who waits.
+pub(crate) async fn follow(tx: &mut ClientTx<'_>, name: &str) -> Result<Option<ApplicantRow>, VaultError> {
+    match name.rsplit_once('/').and_then(|(link, account)| Some((link, account.parse().ok()?))) {
+        Some((link, account)) => follow_applicant(tx.vault.db()?, name, link, account).await,
+        None => follow_link(tx, name).await.map(|()| None),
+    }
+}
+
+async fn follow_link(tx: &mut ClientTx<'_>, name: &str) -> Result<(), VaultError> {
+    let db = tx.vault.db()?;
+    match (invite_links::by_record(db, name).await?, value::<SharedLink>(db, name).await?) {
+        (Some(link), Some(_)) => invite_links::set_doubted(db, Some(link.id), false).await,
+        (Some(link), None) if !link.revoked => {
+            // The device that has revoked it takes it out of the directory.
+            invite_links::set_listed(db, link.id, None).await?;
+            invite_links::revoke(db, link.id, tx.now).await
+        }
+        (None, Some(SharedLink { maker, room, secret, approve, listed, uses, head, expires })) => {
+            let mut bytes = Zeroizing::new([0; 32]);
+            if listed && maker != tx.owner.alias
+                || hex::decode_to_slice(&secret.0, bytes.as_mut_slice()).is_err()
+            {
+                return Ok(());
+            }
+            let (secret, record) = (SealSecret::from_bytes(*bytes), name.to_owned());
+            let link = LinkRow {
+                id: 0,
+                room,
+                secret,
+                approve,
+                uses,
+                used: 0,
+                head: Some(head),
+                expires,
+                revoked: false,
+                record,
+                is_adopted: true,
+                is_doubted: false,
+            };
+            insert(tx, &link, listed).await.map(drop)
+        }
+        (_, None) => Ok(()),
+    }
+}
+
+async fn follow_applicant(
+    db: &mut SqliteConnection,
+    name: &str,
+    link: &str,
+    account: AccountId,
+) -> Result<Option<ApplicantRow>, VaultError> {
+    let (Some(link), Some(shared)) = (invite_links::by_record(db, link).await?, value(db, name).await?)
+    else {
+        return Ok(None);
+    };
+    let SharedApplicant { alias, device, reply, asked, received, waits, .. } = shared;
+    let room = room::current_id(db, &link.room).await?;
+    let is_news = applicants::find(db, &room, &account).await?.is_none_or(|known| {
+        let is_behind =
+            known.standing == ApplicantState::Unchecked || known.standing == ApplicantState::Asking && !waits;
+        known.asked < asked || known.asked == asked && is_behind
+    });
+    let standing = if waits { ApplicantState::Asking } else { ApplicantState::Over };
+    let applicant = ApplicantRow {
+        room,
+        account,
+        link: link.id,
+        alias,
+        device,
+        reply,
+        asked,
+        received,
+        standing,
+        change: None,
+    };
+    if is_news {
+        applicants::put(db, &applicant).await?;
+    }
+    Ok((is_news && waits).then_some(applicant))
+}

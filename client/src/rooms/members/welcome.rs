@@ -1,0 +1,448 @@
+//! Receives invitations. Nothing is joined here, and only the inviter is shown.
+
+use posthouse_crypto::room::{Observer, RosterMember};
+use posthouse_crypto::{Account, KnownAccount, Verified, verify};
+use posthouse_spec::account::{Continues, KeyClaim};
+use posthouse_spec::client::delivery::{Delivery, WelcomeDelivery};
+use posthouse_spec::room::RoomKind;
+use posthouse_spec::{Alias, DeviceId, Millis, PublicKey, RoomId};
+
+use crate::error::{ClientError, VaultError};
+use crate::model::room_summary::RoomState;
+use crate::rooms::client_tx::ClientTx;
+use crate::rooms::inbound::authorship::IN_TRANSIT_MS;
+use crate::rooms::moving::membership;
+use crate::vault::Tx;
+use crate::vault::db::sql::SqliteConnection;
+use crate::vault::messages::{deferred, order};
+use crate::vault::people::contacts::Relationship;
+use crate::vault::people::requests::{Answer, RequestRow};
+use crate::vault::people::{contacts, requests, revocations};
+use crate::vault::rooms::room::RoomRow;
+use crate::vault::rooms::{joins, member_since, members, memberships, room, successors};
+
+/// Maximum number of members that the hint of an invitation names.
+const MAX_HINTED: usize = 8;
+
+/// Processes an invitation. It waits for consent, unless the inviter is a contact. The inviter's
+/// identity is verified before the room is joined.
+pub(crate) async fn take(tx: &mut ClientTx<'_>, welcome: &WelcomeDelivery) -> Result<(), ClientError> {
+    // An account that left the room or was removed can be invited again, and so can a device whose
+    // state of the room is unusable.
+    let here = room::by_id(tx.vault.db()?, &welcome.room).await?;
+    let before = requests::by_room(tx.vault.db()?, &welcome.room).await?;
+    let is_void = match &before {
+        Some(before) => is_replaced(tx.vault.db()?, before, welcome).await?,
+        None => false,
+    };
+    if here.as_ref().is_some_and(|room| room.is_in_use()) {
+        return Ok(());
+    }
+    if let Some(before) = before.filter(|_| !is_void) {
+        if before.answer != Answer::Blocked
+            && check(tx, welcome).is_ok()
+            && requests::welcome(tx.vault.db()?, &before.room)
+                .await?
+                .is_some_and(|old| is_later(welcome, &old))
+        {
+            // It counts if the commits that wait before it remove this device.
+            tx.defer(&before.room, &Delivery::Welcome(welcome.clone())).await?;
+        }
+        return accept_if_added_again(tx, &before, welcome).await;
+    }
+    let claim = match check(tx, welcome) {
+        Ok(claim) => claim,
+        Err(why) => {
+            let detail = format!("received an invalid invitation; it was dropped: {why}");
+            tx.notice("bad-invitation", detail, Some(welcome.room));
+            return Ok(());
+        }
+    };
+    if let Some(former) = here.as_ref().filter(|room| !room.is_current())
+        && memberships::is_out(tx.vault.db()?, &former.chat, &claim.claimant).await?
+    {
+        // Somebody who was removed has stayed behind in a former room.
+        return Ok(());
+    }
+    let own = tx.owner.account.now();
+    let (_, standing) = contacts::alias_and_standing(tx.vault.db()?, &claim.claimant).await?;
+    let room = Observer::from_group_info(&welcome.group_info);
+    if let (Ok(room), Some(here)) = (&room, &here)
+        && !can_replace(room, here)
+    {
+        return Ok(());
+    }
+    // An invalid group info is detected when the room is joined.
+    let kind = room.as_ref().map_or(RoomKind::Direct, |room| room.context().kind);
+    let asked = kind != RoomKind::Direct && joins::asked_for(tx.vault.db()?, welcome).await?.is_some();
+    let back = claim.claimant == own.id()
+        || match &room {
+            Ok(room) => was_member(tx.vault.db()?, room, welcome, &own).await?,
+            Err(_) => false,
+        };
+    let is_doubtful = match (&room, &here) {
+        (Ok(room), Some(here)) => is_from_outside(tx.vault.db()?, room, here, welcome).await?,
+        (_, None) if claim.claimant != own.id() => is_followed(tx.vault.db()?, &welcome.room).await?,
+        _ => false,
+    };
+    let answer = match standing {
+        Relationship::Contact | Relationship::Known if is_doubtful => Answer::Asking,
+        Relationship::Contact => Answer::Accepted,
+        // The user agreed before, by following the inviter's link to the room or by having been a
+        // member.
+        Relationship::Known if asked || back => Answer::Accepted,
+        Relationship::Known => Answer::Asking,
+        // A group does not belong to the member who lets this device in again, so blocking that
+        // member does not matter.
+        Relationship::Blocked if back && !is_doubtful && kind != RoomKind::Direct => Answer::Accepted,
+        Relationship::Blocked => Answer::Blocked,
+    };
+    let request = RequestRow {
+        room: welcome.room,
+        account: claim.claimant,
+        alias: claim.alias.clone(),
+        kind,
+        continues: None,
+        received: welcome.received,
+        answer,
+        verified: false,
+        dropped: 0,
+        reason: None,
+    };
+    if is_void {
+        requests::remove(tx.vault.db()?, &welcome.room).await?;
+    }
+    // Invitations by blocked accounts are stored, too. The room is joined if they are unblocked.
+    requests::insert(tx.vault.db()?, &request, Some(welcome)).await?;
+    if let Some(continues) = &claim.continues
+        && continues.room == welcome.room
+        && here.is_none()
+        && let Some(Previous { room: previous, .. }) = previous_room(tx.vault.db()?, continues).await?
+    {
+        if let Some(previous) = room::by_id(tx.vault.db()?, &previous).await? {
+            // The inviter may have moved the group without knowing of their removal.
+            membership::left_behind::send_card(tx, &previous, &claim.claimant, None).await?;
+        }
+        // The inviter's role in the group decides, and not whether they are a contact.
+        tx.work = true;
+        return Ok(
+            requests::set_continues(tx.vault.db()?, &welcome.room, Some(&previous), Answer::Accepted).await?
+        );
+    }
+    if answer == Answer::Accepted && is_of_contact(tx, &request, welcome).await? {
+        // This cannot wait, because their messages in other rooms now wait for this one.
+        requests::set_verified(tx.vault.db()?, &request.room).await?;
+    }
+    if answer == Answer::Blocked {
+        deferred::clear(tx.vault.db()?, &welcome.room).await?;
+    } else {
+        tx.work = true;
+    }
+    Ok(())
+}
+
+/// Checks whether a new invitation takes the place of a stored one: that was invalid or a declined offer, or the relay may have lost the successor that
+/// it is for. Then the commits by which this device would follow never arrive.
+async fn is_replaced(
+    db: &mut SqliteConnection,
+    stored: &RequestRow,
+    new: &WelcomeDelivery,
+) -> Result<bool, VaultError> {
+    let is_blocked = stored.answer == Answer::Blocked;
+    let Some(old) = requests::welcome(db, &stored.room).await? else { return Ok(is_blocked) };
+    Ok(stored.continues.is_some()
+        && (is_blocked || requests::is_from_before_restore(db, &stored.room).await?)
+        && is_later(new, &old))
+}
+
+/// Checks whether an invitation is to a later epoch at the same hub.
+fn is_later(new: &WelcomeDelivery, old: &WelcomeDelivery) -> bool {
+    let (Ok(old), Ok(new)) =
+        (Observer::from_group_info(&old.group_info), Observer::from_group_info(&new.group_info))
+    else {
+        return false;
+    };
+    new.epoch() > old.epoch() && new.context().ordering.leader.domain == old.context().ordering.leader.domain
+}
+
+/// Accepts the mover's open invitation if a contact adds this removed account to the same room. The new invitation does not replace it,
+/// because only the stored one opens the messages from before the removal.
+async fn accept_if_added_again(
+    tx: &mut ClientTx<'_>,
+    stored: &RequestRow,
+    new: &WelcomeDelivery,
+) -> Result<(), ClientError> {
+    let (Ok(claim), Ok(room)) = (check(tx, new), Observer::from_group_info(&new.group_info)) else {
+        return Ok(());
+    };
+    let second = RequestRow { account: claim.claimant, alias: claim.alias.clone(), ..stored.clone() };
+    let db = tx.vault.db()?;
+    if stored.answer == Answer::Asking
+        && second.account != stored.account
+        && room.signer(&new.group_info).is_some_and(|by| by.device == claim.device)
+        && let Some(succession) = successors::find(db, &stored.room).await?
+        && room::current(db, &succession.previous).await?.is_some_and(|chat| chat.state == RoomState::Removed)
+        && requests::welcome(db, &stored.room).await?.is_some_and(|old| is_later(new, &old))
+        && contacts::alias_and_standing(db, &second.account).await?.1 == Relationship::Contact
+        && is_of_contact(tx, &second, new).await?
+    {
+        requests::set_continues(tx.vault.db()?, &stored.room, None, Answer::Accepted).await?;
+        tx.work = true;
+    }
+    Ok(())
+}
+
+/// Checks whether an invitation can be to a room that this device knows.
+fn can_replace(room: &Observer, here: &RoomRow) -> bool {
+    // A relay can deliver an old invitation again. Members who were removed since then can read messages of its epoch.
+    let is_old = here.is_over() && room.epoch() <= here.epoch;
+    // Anybody who knows the id of a room could give it to another one, and so take over its chat.
+    !is_old && room.context().kind == here.kind && room.context().ordering.leader.domain == here.hub
+}
+
+/// Checks whether somebody else than a known member lets this device back into a group. Its hub could make up a room with that id.
+async fn is_from_outside(
+    db: &mut SqliteConnection,
+    room: &Observer,
+    here: &RoomRow,
+    welcome: &WelcomeDelivery,
+) -> Result<bool, VaultError> {
+    let known = members::select(db, &here.room, Some(&here.chat)).await?;
+    if !here.is_group() || here.is_over() || known.is_empty() {
+        return Ok(false);
+    }
+    let (Some(by), Ok(claim)) = (room.signer(&welcome.group_info), welcome.claim.peek()) else {
+        return Ok(true);
+    };
+    Ok(room.epoch() <= here.epoch
+        || by.device != claim.device
+        || known.iter().all(|member| member.row.account != claim.claimant))
+}
+
+/// Checks whether a room would become a part of a known group, because another own device has followed it.
+async fn is_followed(db: &mut SqliteConnection, room: &RoomId) -> Result<bool, VaultError> {
+    let Some(succession) = successors::find(db, room).await? else { return Ok(false) };
+    Ok(room::by_id(db, &succession.previous).await?.is_some())
+}
+
+/// The room that an invitation continues for this device.
+pub(crate) struct Previous {
+    pub(crate) room: RoomId,
+    /// Whether the inviter has been in a room of the same chat. Otherwise the inviter may mean another group, and backs nothing.
+    pub(crate) is_vouched: bool,
+}
+
+/// Returns the newest room before a successor that this device has been in, or else one to which it is invited. Hearsay may name any
+/// group, so it counts only if it is related to a room in which the inviter has been.
+pub(crate) async fn previous_room(
+    db: &mut SqliteConnection,
+    continues: &Continues,
+) -> Result<Option<Previous>, VaultError> {
+    let named = continues.ancestors.iter().flat_map(|all| all.iter()).chain([&continues.previous]);
+    let named: Vec<RoomId> = named.copied().filter(|room| *room != continues.room).collect();
+    let hearsay = continues.hearsay.as_deref().unwrap_or_default();
+    let is_entered = |room: &RoomId| named.contains(room) && !hearsay.contains(room);
+    let (mut known, mut invited) = (Vec::new(), None);
+    for room in &named {
+        if let Some(row) = room::by_id(db, room).await? {
+            known.push((*room, row.chat));
+            if is_entered(room) {
+                let newest = known.into_iter().find(|(_, chat)| *chat == row.chat);
+                return Ok(newest.map(|(room, _)| Previous { room, is_vouched: true }));
+            }
+        } else if is_entered(room) {
+            invited = invited.or(requests::by_room(db, room).await?.map(|_| *room));
+        }
+    }
+    for (room, _) in known {
+        if successors::descent(db, &room).await?.iter().any(is_entered) {
+            return Ok(Some(Previous { room, is_vouched: false }));
+        }
+    }
+    Ok(invited.map(|room| Previous { room, is_vouched: true }))
+}
+
+/// Accepts a contact's invitation if another device of this account has joined by it. Returns whether it did.
+pub(crate) async fn accept_if_admitted(tx: &mut ClientTx<'_>, room: &RoomId) -> Result<bool, ClientError> {
+    let db = tx.vault.db()?;
+    if let Some(request) =
+        requests::by_room(db, room).await?.filter(|request| request.answer == Answer::Asking)
+        && contacts::alias_and_standing(db, &request.account).await?.1 == Relationship::Contact
+        && let Some(welcome) = requests::welcome(db, room).await?
+        && let Ok(decision) = welcome.decided.decision.peek()
+        && member_since::of_room(db, room).await? == Some(order::believed(decision.time, welcome.received))
+    {
+        requests::set_continues(db, room, request.continues.as_ref(), Answer::Accepted).await?;
+        tx.work = true;
+        return Ok(true);
+    }
+    Ok(false)
+}
+
+/// Checks whether this account has provably been in the room before. Then the user has agreed
+/// already, and need not know the member who lets this device in again.
+///
+/// Either the vault knows the room, from its own past, a backup or another device. Or a device of
+/// this account has made a commit in this very room. A leaf of such a device alone proves nothing:
+/// anybody who may claim key packages can create one.
+async fn was_member(
+    db: &mut SqliteConnection,
+    room: &Observer,
+    welcome: &WelcomeDelivery,
+    own: &Account,
+) -> Result<bool, VaultError> {
+    let here = room::by_id(db, &welcome.room).await?;
+    // An account that left is asked again.
+    if room.room() != welcome.room || here.as_ref().is_some_and(|known| known.state == RoomState::Left) {
+        return Ok(false);
+    }
+    let known = here.is_some_and(|known| {
+        let context = room.context();
+        known.state == RoomState::Broken
+            && known.kind == context.kind
+            && known.hub == context.ordering.leader.domain
+    });
+    Ok(known || has_entered(room, own))
+}
+
+/// Checks whether a device of this account has made a commit in a room.
+pub(crate) fn has_entered(room: &Observer, own: &Account) -> bool {
+    own_leaves(room, own).iter().any(|leaf| room.has_acted(leaf.member.leaf))
+}
+
+/// Returns the leaves that devices of this account have signed.
+fn own_leaves(room: &Observer, own: &Account) -> Vec<RosterMember> {
+    let mut leaves = room.members();
+    leaves.retain(|leaf| {
+        leaf.member.account == own.id()
+            && leaf.member.home == *own.home()
+            && own.held(&leaf.member.device, leaf.claim.seq, &leaf.claim.head)
+    });
+    leaves
+}
+
+/// Unverified hints in an invitation that this account may have been in the room before.
+#[derive(Debug, Default)]
+pub(crate) struct Hint {
+    /// Whether another device of this account is said to have been a member before.
+    pub(crate) own_device: bool,
+    /// Other members, as far as their aliases are known here.
+    pub(crate) people: Vec<Alias>,
+}
+
+/// Returns the hint of an invitation that waits for an answer. Only a recovered device gets one: any
+/// other device knows the rooms of its account.
+pub(crate) async fn hint(
+    db: &mut SqliteConnection,
+    request: &RequestRow,
+    own: &Account,
+    device: &DeviceId,
+) -> Result<Hint, VaultError> {
+    if !own.was_recovered(device) {
+        return Ok(Hint::default());
+    }
+    let Some(welcome) = requests::welcome(&mut *db, &request.room).await? else { return Ok(Hint::default()) };
+    let Ok(room) = Observer::from_group_info(&welcome.group_info) else { return Ok(Hint::default()) };
+    // Every first invitation is for all devices of the account at once.
+    let is_new = |leaf: &RosterMember| {
+        leaf.member.device == *device
+            || welcome.invited.iter().any(|invited| invited.device == leaf.member.device)
+    };
+    if own_leaves(&room, own).iter().all(is_new) {
+        return Ok(Hint::default());
+    }
+    let mut people = Vec::new();
+    for leaf in room.members() {
+        if leaf.member.account == own.id() || leaf.member.account == request.account {
+            continue;
+        }
+        let Some(known) = contacts::by_account(&mut *db, &leaf.member.account).await? else { continue };
+        if let Some(alias) = known.alias
+            && known.account.held(&leaf.member.device, leaf.claim.seq, &leaf.claim.head)
+            && !people.contains(&alias)
+            && people.len() < MAX_HINTED
+        {
+            people.push(alias);
+        }
+    }
+    Ok(Hint { own_device: true, people })
+}
+
+/// Checks whether an account has already invited this one to a direct room. `known` verifies the
+/// invitations, so claims of others in its name do not count.
+pub(crate) async fn is_invited(tx: &mut Tx<'_>, known: &KnownAccount) -> Result<bool, ClientError> {
+    let mut invited = false;
+    for request in requests::open(tx.db()?).await? {
+        if !request.verified {
+            let welcome = requests::welcome(tx.db()?, &request.room).await?;
+            if !welcome.is_some_and(|welcome| is_theirs(&known.alias, &known.account, &request, &welcome)) {
+                continue;
+            }
+            requests::set_verified(tx.db()?, &request.room).await?;
+        }
+        invited |= request.account == known.account.id() && request.kind == RoomKind::Direct;
+    }
+    Ok(invited)
+}
+
+async fn is_of_contact(
+    tx: &mut ClientTx<'_>,
+    request: &RequestRow,
+    welcome: &WelcomeDelivery,
+) -> Result<bool, ClientError> {
+    let owner = tx.owner;
+    if request.account == owner.account.id() {
+        return Ok(is_theirs(&owner.alias, &owner.account.now(), request, welcome));
+    }
+    let contact = contacts::by_account(tx.vault.db()?, &request.account).await?;
+    Ok(contact.is_some_and(|contact| {
+        contact.alias.is_some_and(|alias| is_theirs(&alias, &contact.account, request, welcome))
+    }))
+}
+
+/// Checks whether a request comes from the account behind an alias at its present or a former home, and from an
+/// active device of it.
+pub(crate) fn is_theirs(
+    alias: &Alias,
+    account: &Account,
+    request: &RequestRow,
+    welcome: &WelcomeDelivery,
+) -> bool {
+    request.alias == *alias
+        && account.was_at(&alias.domain)
+        && request.account == account.id()
+        && welcome.claim.peek().is_ok_and(|claim| account.is_active(&claim.device))
+}
+
+/// Checks whether an invitation is from before the revocation of the device that sent it. The hub must
+/// be the account's home, which takes no commit from a revoked device. The revocation must be news:
+/// this account's relay could make up an invitation with a stolen key, and date it back.
+pub(crate) async fn predates_revocation(
+    db: &mut SqliteConnection,
+    account: &Account,
+    welcome: &WelcomeDelivery,
+    now: Millis,
+) -> Result<bool, VaultError> {
+    let (Ok(claim), Ok(room)) = (welcome.claim.peek(), Observer::from_group_info(&welcome.group_info)) else {
+        return Ok(false);
+    };
+    let is_sender =
+        |leaf: &RosterMember| leaf.member.account == account.id() && leaf.member.device == claim.device;
+    if room.context().ordering.leader.domain != *account.home() || !room.members().iter().any(is_sender) {
+        return Ok(false);
+    }
+    let revocation = revocations::find(db, account, &claim.device, now).await?;
+    Ok(revocation
+        .is_some_and(|revocation| !revocation.misused && now <= revocation.noticed.after(IN_TRANSIT_MS)))
+}
+
+/// Checks that the claim is signed by the device that it names, and is for a key package of this
+/// account.
+fn check(tx: &ClientTx<'_>, welcome: &WelcomeDelivery) -> Result<Verified<KeyClaim>, String> {
+    let device = welcome.claim.peek().map_err(|fault| fault.to_string())?.device;
+    let claim = verify(&welcome.claim, &PublicKey::from(device)).map_err(|error| error.to_string())?;
+    if claim.target != tx.owner.account.id() {
+        return Err("it is for another account".to_owned());
+    }
+    Ok(claim)
+}

@@ -1,0 +1,468 @@
+//! Judges invitations to the successor of a known group (spec/moving.md).
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use posthouse_crypto::room::Observer;
+use posthouse_spec::account::{Continues, KeyClaim};
+use posthouse_spec::cbor::List;
+use posthouse_spec::client::delivery::{Delivery, WelcomeDelivery};
+use posthouse_spec::content::Unread;
+use posthouse_spec::policy::{Committer, Member};
+use posthouse_spec::room::{Decided, Role};
+use posthouse_spec::{AccountId, Domain, RoomId};
+
+use super::membership::recovered;
+use super::succession_rules::GroupState;
+use super::{leavers, lineage, returns, succession_rules};
+use crate::error::ClientError;
+use crate::model::room_summary::RoomState;
+use crate::rooms::client_tx::ClientTx;
+use crate::rooms::members::{devices, owners, welcome};
+use crate::rooms::teams::team_rule;
+use crate::vault::account::own_move;
+use crate::vault::messages::deferred;
+use crate::vault::people::requests;
+use crate::vault::people::requests::{Answer, RequestRow};
+use crate::vault::rooms::room::RoomRow;
+use crate::vault::rooms::successors::Succession;
+use crate::vault::rooms::{memberships, room, roster_checks, successors};
+
+/// Maximum number of a successor's waiting items that are searched for commits.
+const MAX_ITEMS: u32 = 1_000;
+
+/// What to do with an invitation that claims to continue a group.
+pub(crate) enum Verdict {
+    /// Join it as a successor.
+    Follow(Succession),
+    /// Ask the user. It would be followed if these members turn out to be absent.
+    Ask(Succession, BTreeMap<AccountId, Domain>),
+    /// It is to a group that the account is, or may be, out of. The user is asked as for any other, and it continues the same chat.
+    Return(Succession),
+    /// It would not be followed without a question, and has lost against the current room.
+    Lost,
+    /// Only these accounts have entered its room, and none of them as a member of the group. It is kept, because this device may yet learn
+    /// that they were added again.
+    Outsiders(BTreeSet<AccountId>),
+    /// The inviter has moved while this relay had suspended them. The user is asked only if that relay does not answer.
+    ByLeaver(Succession, Domain),
+    /// It cannot be judged yet, and the user is not asked.
+    Later,
+    /// It is an invitation like any other.
+    Unrelated,
+}
+
+/// Judges a verified invitation by this device's newest state of the group. `absent` are members whose relay does not answer.
+pub(crate) async fn judge(
+    tx: &mut ClientTx<'_>,
+    request: &RequestRow,
+    absent: &BTreeSet<AccountId>,
+) -> Result<Verdict, ClientError> {
+    let Some(welcome) = requests::welcome(tx.vault.db()?, &request.room).await? else {
+        return Ok(Verdict::Unrelated);
+    };
+    let (Ok(room), Ok(KeyClaim { device, continues: Some(continues), .. })) =
+        (Observer::from_group_info(&welcome.group_info), welcome.claim.peek())
+    else {
+        return Ok(Verdict::Unrelated);
+    };
+    let Some(welcome::Previous { room: previous, is_vouched }) =
+        welcome::previous_room(tx.vault.db()?, &continues).await?
+    else {
+        return later_if_invited(tx, &continues.previous).await;
+    };
+    let Some(mut current) = room::current(tx.vault.db()?, &previous).await? else {
+        return later_if_invited(tx, &previous).await;
+    };
+    let founder = request.account;
+    // A relay could put a member's claim and leaf into a room of its own.
+    let inviter =
+        room.signer(&welcome.group_info).filter(|by| by.account == founder && by.device == device).cloned();
+    let Some(inviter) = inviter.filter(|_| current.is_group() && room.context().kind == current.kind) else {
+        return Ok(Verdict::Unrelated);
+    };
+    let mut succession = claimed_succession(&room, continues, previous, founder);
+    if welcome::has_entered(&room, &tx.owner.account.now()) {
+        recall_members(tx, &mut current).await?;
+    }
+    if current.is_over() {
+        return judge_as_former_member(tx, request, &current, succession).await;
+    }
+    let is_own = founder == tx.owner.account.id();
+    if !is_own
+        && memberships::is_out(tx.vault.db()?, &current.chat, &founder).await?
+        && let Some(entered) = only_outsiders(tx, &current, &welcome).await?
+    {
+        return Ok(Verdict::Outsiders(entered.into_iter().chain([founder]).collect()));
+    }
+    if roster_checks::find_suspect(tx.vault.db()?, &current.room)
+        .await?
+        .is_some_and(|suspect| suspect.kept.is_none())
+    {
+        return Ok(Verdict::Later);
+    }
+    // A device that was revoked since may have been a thief's.
+    let is_active = devices::is_active(tx, &founder, &device).await?;
+    if let Some(known) =
+        successors::find(tx.vault.db()?, &request.room).await?.filter(|known| known.hub == succession.hub)
+    {
+        let is_member = is_own
+            || known.founder == founder
+            || current.state == RoomState::Broken
+            || memberships::belongs(tx.vault.db()?, &current, &founder).await?;
+        let is_trusted =
+            is_active && is_member || requests::is_consented(tx.vault.db()?, &request.room).await?;
+        return Ok(if is_trusted {
+            Verdict::Follow(known)
+        } else if successors::would_lose(tx.vault.db()?, &current.room, request.room, &known).await? {
+            Verdict::Lost
+        } else {
+            Verdict::Ask(known, BTreeMap::new())
+        });
+    }
+    let role = role_of(tx, &current, &previous, &inviter).await?;
+    succession.role = role.unwrap_or(Role::Member);
+    if succession.role < Role::Owner
+        && let Some((founder, role)) = acting_owner(tx, &previous, &room).await?
+    {
+        succession = Succession { founder, role, is_acting: true, ..succession };
+    }
+    if is_own && is_active && is_vouched {
+        return Ok(Verdict::Follow(succession));
+    }
+    let suspended_at = leavers::suspension_of(tx, &current, &previous, &inviter).await?;
+    Ok(match doubts(tx, &current, &previous, (room, role.filter(|_| is_vouched)), absent).await? {
+        None => Verdict::Follow(succession),
+        Some(_)
+            if successors::would_lose(tx.vault.db()?, &current.room, request.room, &succession).await? =>
+        {
+            returns::unconfirmed(tx, &current).await?.map_or(Verdict::Lost, |_| Verdict::Return(succession))
+        }
+        Some(members) => match suspended_at {
+            Some(relay) => Verdict::ByLeaver(succession, relay),
+            None => Verdict::Ask(succession, members),
+        },
+    })
+}
+
+/// Returns where an invitation places its room in the group. The inviter counts as the founder, and as a plain member.
+pub(crate) fn claimed_succession(
+    room: &Observer,
+    continues: Continues,
+    previous: RoomId,
+    inviter: AccountId,
+) -> Succession {
+    let mut skipped = continues.ancestors.map_or_else(Vec::new, List::into_vec);
+    let is_rival = (!skipped.is_empty() || continues.hearsay.is_some()) && !skipped.contains(&previous);
+    skipped.truncate(skipped.iter().position(|room| *room == previous).unwrap_or(0));
+    Succession {
+        previous,
+        hub: room.context().ordering.leader.domain.clone(),
+        founder: inviter,
+        role: Role::Member,
+        abandoned: false,
+        suspended_at: None,
+        is_settled: false,
+        is_set_aside: false,
+        skipped,
+        based_on: None,
+        is_acting: false,
+        keeps_chat: false,
+        is_rival,
+    }
+}
+
+async fn judge_as_former_member(
+    tx: &mut ClientTx<'_>,
+    request: &RequestRow,
+    current: &RoomRow,
+    succession: Succession,
+) -> Result<Verdict, ClientError> {
+    let (db, own) = (tx.vault.db()?, tx.owner.account.id());
+    // A device that has missed two moves may have entered the second successor first, and have found its removal there.
+    if successors::ancestors(db, &current.room).await?.contains(&request.room)
+        && request.received < memberships::of(db, &current.chat, &own).await?.membership.time
+    {
+        return Ok(Verdict::Lost);
+    }
+    let was_member = team_rule::homes(db, current).await?.contains_key(&request.account);
+    Ok(if was_member { Verdict::Return(succession) } else { Verdict::Unrelated })
+}
+
+/// Lets a recovered device judge by the members in its backup. That is safe only if the account has entered the successor before, because
+/// the inviter may have been removed since the backup.
+async fn recall_members(tx: &mut ClientTx<'_>, current: &mut RoomRow) -> Result<(), ClientError> {
+    recovered::reopen(tx, current).await?;
+    if current.state == RoomState::Broken {
+        own_move::restore_rosters(tx.vault.db()?, Some(&current.room)).await?;
+    }
+    Ok(())
+}
+
+/// Takes the requests for successors again that came while the account was out of a group, if a member would follow them without a
+/// question. The user has agreed to be in the group by now, and would hear nothing in the room that it has left.
+pub(crate) async fn reconsider(tx: &mut ClientTx<'_>, joined: &RoomRow) -> Result<(), ClientError> {
+    if !joined.is_group() || !joined.is_current() {
+        return Ok(());
+    }
+    for request in requests::open(tx.vault.db()?).await? {
+        let db = tx.vault.db()?;
+        if request.answer == Answer::Asking
+            && request.kind == joined.kind
+            && let Some(welcome) = requests::welcome(db, &request.room).await?
+            && let Ok(KeyClaim { continues: Some(continues), .. }) = welcome.claim.peek()
+            && continues.room == request.room
+            && room::by_id(db, &request.room).await?.is_none()
+            && welcome::previous_room(db, &continues)
+                .await?
+                .is_some_and(|previous| previous.is_vouched && previous.room == joined.room)
+            && let Ok(next) = Observer::from_group_info(&welcome.group_info)
+            && let Some(inviter) = next.signer(&welcome.group_info).cloned()
+            && let role = role_of(tx, joined, &joined.room, &inviter).await?
+            && doubts(tx, joined, &joined.room, (next, role), &BTreeSet::new()).await?.is_none()
+        {
+            requests::set_continues(tx.vault.db()?, &request.room, Some(&joined.room), Answer::Accepted)
+                .await?;
+        }
+    }
+    Ok(())
+}
+
+/// Returns who has entered the room of an invitation, before it or since, unless one of them was there as a member of the group.
+async fn only_outsiders(
+    tx: &mut ClientTx<'_>,
+    current: &RoomRow,
+    welcome: &WelcomeDelivery,
+) -> Result<Option<Vec<AccountId>>, ClientError> {
+    let Ok(mut room) = Observer::from_group_info(&welcome.group_info) else { return Ok(Some(Vec::new())) };
+    let time_of = |decided: &Decided| decided.decision.peek().ok().and_then(|decision| decision.time);
+    let leaves = room.members().into_iter().map(|leaf| leaf.member);
+    let mut last_seen: BTreeMap<_, _> =
+        leaves.map(|leaf| (leaf.account, time_of(&welcome.decided))).collect();
+    for held in deferred::next(tx.vault.db()?, &welcome.room, 0, MAX_ITEMS).await? {
+        if let Delivery::Decided(delivery) = held.item
+            && let Ok(commit) = room.judge(&delivery.decided.commit)
+        {
+            if let Committer::Member(by) = &commit.change.committer {
+                last_seen.insert(by.account, time_of(&delivery.decided));
+            }
+            if room.apply(commit).is_err() {
+                break;
+            }
+        }
+    }
+    let leaves = room.members().into_iter().map(|leaf| leaf.member);
+    let entered: Vec<_> = leaves.filter(|leaf| room.has_acted(leaf.leaf)).map(|leaf| leaf.account).collect();
+    for account in &entered {
+        let added = memberships::of(tx.vault.db()?, &current.chat, account).await?.membership.time;
+        if memberships::belongs(tx.vault.db()?, current, account).await?
+            && last_seen.get(account).copied().flatten().is_none_or(|seen| added <= seen)
+        {
+            return Ok(None);
+        }
+    }
+    Ok(Some(entered))
+}
+
+/// Checks whether commits that followed an invitation are lost, for example because they have expired. They may have shown that the
+/// members have entered its room.
+pub(crate) async fn lacks_commits(tx: &mut ClientTx<'_>, request: &RequestRow) -> Result<bool, ClientError> {
+    let Some(mut reached) = invited_room(tx, request).await?.map(|room| room.epoch()) else {
+        return Ok(false);
+    };
+    for held in deferred::next(tx.vault.db()?, &request.room, 0, MAX_ITEMS).await? {
+        if let Delivery::Decided(delivery) = held.item
+            && let Ok(decision) = delivery.decided.decision.peek()
+        {
+            if decision.epoch > reached {
+                return Ok(true);
+            }
+            reached = reached.max(decision.epoch.next());
+        }
+    }
+    Ok(false)
+}
+
+/// Returns the founder of a successor and their former role, if they are an owner only because a room needs one.
+async fn acting_owner(
+    tx: &mut ClientTx<'_>,
+    previous: &RoomId,
+    room: &Observer,
+) -> Result<Option<(AccountId, Role)>, ClientError> {
+    let (Some(founder), Some(before)) = (
+        room.members().first().map(|leaf| leaf.member.account),
+        owners::decided_context(tx.vault.db()?, previous).await?,
+    ) else {
+        return Ok(None);
+    };
+    let is_acting = room.context().role(&founder) == Role::Owner
+        && room.context().owners.len() > 1
+        && before.role(&founder) < Role::Owner;
+    Ok(is_acting.then(|| (founder, before.role(&founder))))
+}
+
+/// Goes through the commits of a successor that have arrived. Returns `None` if it is followed at one of them, and otherwise the members
+/// whose absence would change that.
+async fn doubts(
+    tx: &mut ClientTx<'_>,
+    current: &RoomRow,
+    previous: &RoomId,
+    (mut room, mut backer): (Observer, Option<Role>),
+    absent: &BTreeSet<AccountId>,
+) -> Result<Option<BTreeMap<AccountId, Domain>>, ClientError> {
+    let (Some(ours), Some(context)) = (
+        lineage::group_state(tx, current).await?,
+        owners::decided_context(tx.vault.db()?, &current.room).await?,
+    ) else {
+        return Ok(Some(BTreeMap::new()));
+    };
+    let ours = GroupState { context, ..ours };
+    let (mut absent, mut homes) = (absent.clone(), team_rule::homes(tx.vault.db()?, current).await?);
+    for member in &ours.members {
+        if owners::is_gone(tx.vault.db()?, current, member).await? {
+            absent.insert(*member);
+        }
+    }
+    let waiting = deferred::next(tx.vault.db()?, &room.room(), 0, MAX_ITEMS).await?;
+    let mut commits = waiting.into_iter().filter_map(|held| match held.item {
+        Delivery::Decided(delivery) => Some(delivery.decided.commit),
+        _ => None,
+    });
+    let is_new_device = lineage::is_new_device(tx, current).await?;
+    let rooms = [vec![current.room], lineage::left_rooms(tx.vault.db()?, current).await?].concat();
+    let mut could_follow = false;
+    loop {
+        let theirs = GroupState {
+            context: room.context().clone(),
+            members: room.members().iter().map(|leaf| leaf.member.account).collect(),
+        };
+        if let Some(backer) = backer
+            && (backer > Role::Member
+                || !leavers::are_among(
+                    tx,
+                    current,
+                    room.members().into_iter().map(|leaf| leaf.member).collect(),
+                )
+                .await?)
+        {
+            // A device from a backup has no state by which to judge. It has asked the members for this successor.
+            if is_new_device && theirs.context.role(&tx.owner.account.id()) == Role::Owner
+                || succession_rules::is_followed(&ours, &theirs, backer, &absent)
+            {
+                return Ok(None);
+            }
+            could_follow |= succession_rules::is_followed(&ours, &theirs, backer, &ours.members);
+        }
+        // Commits from before the invitation may wait too, if it replaces one that was lost.
+        let next = commits.find_map(|commit| room.judge(&commit).ok());
+        let change = next.as_ref().map(|commit| commit.change.clone());
+        let Some(change) = change.filter(|_| next.is_some_and(|commit| room.apply(commit).is_ok())) else {
+            homes.retain(|account, _| could_follow && !theirs.members.contains(account));
+            return Ok(Some(homes));
+        };
+        // The committer may have been invited to this room as to a new group.
+        if let Committer::Member(by) = &change.committer
+            && change.former.iter().any(|former| rooms.contains(former))
+        {
+            backer = backer.max(role_of(tx, current, previous, by).await?);
+        }
+    }
+}
+
+/// Returns the role with which a leaf backs a successor, or `None` if its word does not count.
+async fn role_of(
+    tx: &mut ClientTx<'_>,
+    current: &RoomRow,
+    previous: &RoomId,
+    leaf: &Member,
+) -> Result<Option<Role>, ClientError> {
+    if !devices::is_active(tx, &leaf.account, &leaf.device).await?
+        || !memberships::belongs(tx.vault.db()?, current, &leaf.account).await?
+        || leavers::has_left(tx, current, previous, leaf).await?
+    {
+        return Ok(None);
+    }
+    let mut role = Role::Owner;
+    for room in [&current.room, previous] {
+        role = role.min(
+            owners::decided_context(tx.vault.db()?, room)
+                .await?
+                .map_or(Role::Member, |context| context.role(&leaf.account)),
+        );
+    }
+    Ok(Some(role))
+}
+
+/// Lets an invitation wait while that to the previous room is open, or may be in the mailbox.
+async fn later_if_invited(tx: &mut ClientTx<'_>, previous: &RoomId) -> Result<Verdict, ClientError> {
+    let waits = !tx.is_live()
+        || requests::by_room(tx.vault.db()?, previous)
+            .await?
+            .is_some_and(|open| open.answer != Answer::Blocked);
+    Ok(if waits { Verdict::Later } else { Verdict::Unrelated })
+}
+
+/// Stores that the account follows the successor of an invitation. If the inviter has not founded it, the record is only a guess: it must
+/// not replace the record of another device of this account that knows the founder.
+pub(crate) async fn follow(
+    tx: &mut ClientTx<'_>,
+    request: &RequestRow,
+    succession: &Succession,
+) -> Result<(), ClientError> {
+    if successors::find(tx.vault.db()?, &request.room).await?.as_ref() == Some(succession) {
+        return Ok(());
+    }
+    let first =
+        invited_room(tx, request).await?.and_then(|room| Some(room.members().first()?.member.account));
+    let is_founder = first == Some(request.account) && request.account != tx.owner.account.id();
+    Ok(successors::put(tx.vault.db()?, &request.room, succession, is_founder.then_some(tx.now)).await?)
+}
+
+/// Checks whether the room of an invitation has another owner than the inviter, who may then step down.
+pub(crate) async fn has_other_owner(
+    tx: &mut ClientTx<'_>,
+    request: &RequestRow,
+) -> Result<bool, ClientError> {
+    let Some(room) = invited_room(tx, request).await? else {
+        return Ok(false);
+    };
+    let mut others = room
+        .members()
+        .into_iter()
+        .map(|leaf| leaf.member.account)
+        .filter(|account| *account != request.account);
+    Ok(others.any(|account| room.context().role(&account) == Role::Owner))
+}
+
+/// Checks whether this account is an owner in the room of an invitation.
+pub(crate) async fn is_owner_in(tx: &mut ClientTx<'_>, request: &RequestRow) -> Result<bool, ClientError> {
+    let own = tx.owner.account.id();
+    Ok(invited_room(tx, request).await?.is_some_and(|room| room.context().role(&own) == Role::Owner))
+}
+
+/// Returns the inviter and the other accounts in the room of an invitation.
+pub(crate) async fn invited(
+    tx: &mut ClientTx<'_>,
+    request: &RequestRow,
+) -> Result<BTreeSet<AccountId>, ClientError> {
+    let leaves = invited_room(tx, request).await?.map(|room| room.members()).unwrap_or_default();
+    Ok(leaves.into_iter().map(|leaf| leaf.member.account).chain([request.account]).collect())
+}
+
+/// Tells the members who have followed a successor that this account has not. They still read the former room.
+pub(crate) async fn tell_unfollowed(
+    tx: &mut ClientTx<'_>,
+    current: &RoomRow,
+    successor: RoomId,
+) -> Result<(), ClientError> {
+    if roster_checks::is_intact(tx.vault.db()?, current).await? {
+        tx.tell_of_members(&current.room, &Unread { unfollowed: Some(successor), ..Unread::default() })
+            .await?;
+    }
+    Ok(())
+}
+
+/// Returns the public state of the room of an invitation.
+async fn invited_room(tx: &mut ClientTx<'_>, request: &RequestRow) -> Result<Option<Observer>, ClientError> {
+    let welcome = requests::welcome(tx.vault.db()?, &request.room).await?;
+    Ok(welcome.and_then(|welcome| Observer::from_group_info(&welcome.group_info).ok()))
+}

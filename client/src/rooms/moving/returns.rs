@@ -1,0 +1,214 @@
+//! Brings an account back into a group after it has entered a successor that the members have not followed (spec/moving.md, rule 6).
+
+use posthouse_crypto::room::Observer;
+use posthouse_spec::client::delivery::WelcomeDelivery;
+use posthouse_spec::policy::Member;
+use posthouse_spec::room::Role;
+use posthouse_spec::{Millis, RoomId};
+
+use super::membership::{apply, commits, left_behind};
+use super::{lineage, suspended_moves, switch};
+use crate::error::ClientError;
+use crate::model::room_summary::RoomState;
+use crate::rooms::client_tx::ClientTx;
+use crate::rooms::commits::{after_commit, leaf_renewal};
+use crate::rooms::members::{devices, owners};
+use crate::vault::people::requests::RequestRow;
+use crate::vault::rooms::room::RoomRow;
+use crate::vault::rooms::successors::Succession;
+use crate::vault::rooms::{
+    awaited_members, lost_states, member_since, members, memberships, room, successors,
+};
+
+/// Returns the record of a group's current room, if the account has come back to the group only by its founder's invitation.
+pub(crate) async fn unconfirmed(
+    tx: &mut ClientTx<'_>,
+    current: &RoomRow,
+) -> Result<Option<Succession>, ClientError> {
+    let Some(succession) = successors::find(tx.vault.db()?, &current.room).await? else { return Ok(None) };
+    // A newcomer's chats were merged on a member's word, and nobody can remove an owner.
+    if succession.keeps_chat
+        || owners::is_owner(tx.vault.db()?, &succession.previous, &succession.founder).await?
+    {
+        return Ok(None);
+    }
+    // Once the keys of a closed room are deleted, the device cannot tell who had entered it.
+    let is_unconfirmed = if current.is_over() && tx.vault.room(&current.room).is_err() {
+        member_since::is_latest(tx.vault.db()?, current).await?
+    } else {
+        left_behind::rests_on_invitation(tx, current, &succession.founder).await?
+    };
+    Ok(is_unconfirmed.then_some(succession))
+}
+
+/// Sets an [`unconfirmed`] room aside if this device is about to join a room of the group that lacks the founder. `known_as` is the room
+/// that the joined one continues, or else that room itself. A new invitation to a room that was set aside makes it count again.
+pub(crate) async fn before_joining(
+    tx: &mut ClientTx<'_>,
+    request: &RequestRow,
+    welcome: &WelcomeDelivery,
+    known_as: &RoomId,
+) -> Result<(), ClientError> {
+    if let Some(succession) =
+        successors::find(tx.vault.db()?, &request.room).await?.filter(|found| found.is_set_aside)
+    {
+        // A device that was offline may only now accept the founder's first invitation.
+        if room::by_id(tx.vault.db()?, &request.room).await?.is_some_and(|known| known.is_over()) {
+            set_aside(tx, &request.room, succession, false).await?;
+        }
+    } else if let Some(current) = room::current(tx.vault.db()?, known_as).await?
+        && ![*known_as, request.room].contains(&current.room)
+        && let Some(succession) = unconfirmed(tx, &current).await?
+        && let Ok(joined) = Observer::from_group_info(&welcome.group_info)
+        && joined.members().iter().all(|leaf| leaf.member.account != succession.founder)
+        && let Some(inviter) = joined.signer(&welcome.group_info)
+        && !lineage::entered(tx, &current.room).contains(&inviter.account)
+        && (is_closed_by_card(tx, &current)
+            || outweighs_founder(tx, &current, &request.room, inviter).await?)
+    {
+        set_aside(tx, &current.room, succession, true).await?;
+    }
+    Ok(())
+}
+
+/// Checks whether an invitation shows that the founder of `current` is out. The room may be the real group, and the inviter somebody
+/// whom that group has removed.
+async fn outweighs_founder(
+    tx: &mut ClientTx<'_>,
+    current: &RoomRow,
+    joined: &RoomId,
+    inviter: &Member,
+) -> Result<bool, ClientError> {
+    let db = tx.vault.db()?;
+    let context = owners::decided_context(db, &current.room).await?;
+    let has_role = context.is_some_and(|context| context.role(&inviter.account) > Role::Member);
+    // A new successor may lack the founder only because it has not invited everybody yet.
+    Ok(room::by_id(db, joined).await?.is_some_and(|joined| joined.is_over())
+        && (has_role || memberships::belongs(db, current, &inviter.account).await?)
+        && devices::is_active(tx, &inviter.account, &inviter.device).await?)
+}
+
+fn is_closed_by_card(tx: &mut ClientTx<'_>, room: &RoomRow) -> bool {
+    room.state == RoomState::Removed && has_leaf(tx, &room.room)
+}
+
+fn has_leaf(tx: &mut ClientTx<'_>, room: &RoomId) -> bool {
+    tx.vault.room(room).is_ok_and(|(state, _)| state.own_leaf().is_some())
+}
+
+/// Handles this account's removal from an [`unconfirmed`] room, if it has also joined a room of the group that lacks the founder.
+/// Returns whether the chat goes on there.
+pub(crate) async fn fall_back(tx: &mut ClientTx<'_>, current: &RoomRow) -> Result<bool, ClientError> {
+    let Some(succession) = unconfirmed(tx, current).await? else { return Ok(false) };
+    let (now, db) = (tx.now, tx.vault.db()?);
+    let next = successors::runner_up(db, &current.room).await?;
+    let Some(next) = room::by_id(db, &next).await?.filter(RoomRow::is_in_use) else { return Ok(false) };
+    if members::find(db, &next.room, &succession.founder).await?.is_some() {
+        return Ok(false);
+    }
+    let admitted = member_since::last(db, current).await?;
+    member_since::put(db, &next.room, admitted.after(1), now).await?;
+    set_aside(tx, &current.room, succession, true).await?;
+    reopen(tx, &RoomRow { current: next.room, ..next }, false).await?;
+    Ok(true)
+}
+
+async fn set_aside(
+    tx: &mut ClientTx<'_>,
+    room: &RoomId,
+    succession: Succession,
+    is_set_aside: bool,
+) -> Result<(), ClientError> {
+    successors::put(tx.vault.db()?, room, &Succession { is_set_aside, ..succession }, Some(tx.now)).await?;
+    switch::relink(tx, room).await
+}
+
+/// Opens the rooms again that a card has closed and that may still become the group's room, after this device has joined another one.
+pub(crate) async fn reopen(
+    tx: &mut ClientTx<'_>,
+    joined: &RoomRow,
+    is_return: bool,
+) -> Result<(), ClientError> {
+    for former in successors::former_rooms(tx.vault.db()?, &joined.chat).await? {
+        let found = successors::find(tx.vault.db()?, &former).await?;
+        let Some(Succession { founder, is_set_aside: true, .. }) = found else { continue };
+        if joined.is_current()
+            && has_leaf(tx, &former)
+            && !memberships::belongs(tx.vault.db()?, joined, &founder).await?
+        {
+            commits::conclude(tx, joined, &[], &[(founder, Role::Member)]).await?;
+        }
+        if reopen_room(tx, &former).await? {
+            // A closed room drops its commits.
+            lost_states::begin(tx.vault.db()?, &former, false, Millis(0)).await?;
+        }
+    }
+    if joined.is_current() {
+        return Ok(());
+    }
+    let was_closed = reopen_room(tx, &joined.current).await?;
+    if was_closed {
+        for account in awaited_members::all(tx.vault.db()?, &joined.chat).await? {
+            apply::invite_later(tx, joined, &account).await?;
+        }
+        tx.compare_rooms_soon().await?;
+    }
+    if was_closed || is_return {
+        show_presence(tx, &joined.current).await?;
+    }
+    Ok(())
+}
+
+/// Opens a closed room in which this device still has its leaf. Returns whether it did.
+async fn reopen_room(tx: &mut ClientTx<'_>, id: &RoomId) -> Result<bool, ClientError> {
+    let reopens = room::by_id(tx.vault.db()?, id).await?.is_some_and(|room| is_closed_by_card(tx, &room));
+    if reopens {
+        room::set_state(tx.vault.db()?, id, RoomState::Active, None).await?;
+        after_commit::record(tx, id).await?;
+    }
+    Ok(reopens)
+}
+
+/// Schedules a commit in a successor. The members ignore those that this account has made there before its addition.
+async fn show_presence(tx: &mut ClientTx<'_>, room: &RoomId) -> Result<(), ClientError> {
+    leaf_renewal::schedule(tx, room, 1).await
+}
+
+/// Handles a commit with which the founder has removed this account, or a member has entered a successor that was set aside or withdrawn.
+pub(crate) async fn take_commit(
+    tx: &mut ClientTx<'_>,
+    room: &mut RoomRow,
+    by: &Member,
+    time: Millis,
+) -> Result<(), ClientError> {
+    let has_switched = if room.is_current() {
+        room.state == RoomState::Removed && by.leaf == 0 && fall_back(tx, room).await?
+    } else {
+        resume(tx, room, by, time).await? || suspended_moves::resume_move(tx, room, by).await?
+    };
+    if has_switched && let Some(linked) = room::by_id(tx.vault.db()?, &room.room).await? {
+        *room = linked;
+    }
+    Ok(())
+}
+
+async fn resume(
+    tx: &mut ClientTx<'_>,
+    room: &RoomRow,
+    by: &Member,
+    time: Millis,
+) -> Result<bool, ClientError> {
+    let (db, own) = (tx.vault.db()?, tx.owner.account.id());
+    let Some(succession) = successors::find(db, &room.room).await? else { return Ok(false) };
+    let resumes = succession.is_set_aside
+        && room.is_in_use()
+        && by.account != own
+        && memberships::belongs(db, room, &by.account).await?
+        && member_since::last(db, room).await? <= time
+        && devices::is_active(tx, &by.account, &by.device).await?;
+    if resumes {
+        set_aside(tx, &room.room, succession, false).await?;
+        show_presence(tx, &room.room).await?;
+    }
+    Ok(resumes)
+}

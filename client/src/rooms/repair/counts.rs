@@ -1,0 +1,167 @@
+//! Numbers texts, edits, reactions and deletions, consecutively for each device and room. So a receiver notices a loss.
+//! [`lost_messages`](super::lost_messages) repairs it.
+
+use posthouse_crypto::message_id;
+use posthouse_spec::cbor::{Cbor as _, List};
+use posthouse_spec::content::{Count, Gap, MimiContent, Newest};
+use posthouse_spec::limits::MAX_ANCESTORS;
+use posthouse_spec::room::RoomKind;
+use posthouse_spec::slot::SlotKind;
+use posthouse_spec::{Epoch, RoomId};
+
+use crate::clock;
+use crate::error::{ClientError, VaultError};
+use crate::rooms::client_tx::ClientTx;
+use crate::vault::account::owner::Owner;
+use crate::vault::db::sql::SqliteConnection;
+use crate::vault::delivery::missing::MissingRow;
+use crate::vault::delivery::outbox::PendingMessage;
+use crate::vault::delivery::sent_counts::CountedMessage;
+use crate::vault::delivery::{missing, sent_counts, slot_state};
+use crate::vault::messages::system_messages::ControlMessage;
+use crate::vault::messages::unattributed::Unattributed;
+use crate::vault::messages::{message, system_messages, undecrypted};
+use crate::vault::people::contacts;
+use crate::vault::people::contacts::Relationship;
+use crate::vault::rooms::claimed_ancestors;
+use crate::vault::rooms::room::RoomRow;
+
+/// Highest count that is believed. The vault has signed numbers.
+pub(crate) const MAX_COUNT: u64 = 1 << 53;
+
+/// Gives an outgoing message its count and the head of the own chain. `id_room` is the room in its id.
+pub(crate) async fn stamp(
+    db: &mut SqliteConnection,
+    owner: &Owner,
+    item: &PendingMessage,
+    (id_room, epoch): (RoomId, Epoch),
+    bytes: Vec<u8>,
+) -> Result<Vec<u8>, VaultError> {
+    let Ok(mut content) = MimiContent::from_cbor(&bytes) else { return Ok(bytes) };
+    let Ok(mut extras) = content.extras() else { return Ok(bytes) };
+    let is_new_text = item.content.is_none();
+    if !is_new_text && content.mark().is_none() && extras.count.is_none() {
+        return Ok(bytes);
+    }
+    let account = owner.account.now();
+    let unstamped = message_id(&account.id(), &id_room, &bytes);
+    let counted = sent_counts::of_message(&mut *db, item.local).await?;
+    let earlier = match counted.first() {
+        Some((room, _)) if *room == item.room && !is_new_text => return Ok(bytes),
+        Some(_) => counted.iter().map(|(_, id)| *id).take(MAX_ANCESTORS).collect(),
+        // It was counted by the device that this vault was before.
+        None => Vec::from_iter(extras.count.is_some().then_some(unstamped)),
+    };
+    let provisional = earlier.first().copied().or(message::id_of(&mut *db, item.local).await?);
+    for target in [&mut content.replaces, &mut content.in_reply_to] {
+        if let Some(id) = *target {
+            *target = Some(sent_counts::final_id(&mut *db, id).await?);
+        }
+    }
+    let previous = sent_counts::newest(&mut *db, &item.room).await?;
+    let count = previous.as_ref().map_or(1, |previous| previous.count + 1);
+    let earlier = List::new(earlier).ok().filter(|earlier| !earlier.is_empty());
+    extras.count = Some(Count { number: count, previous: previous.map(|previous| previous.epoch), earlier });
+    extras.head = account.short_head();
+    let bytes = content.with_extras(&extras).to_cbor();
+    let id = message_id(&account.id(), &id_room, &bytes);
+    let counted = CountedMessage { room: item.room, count, epoch, local: item.local, id, provisional };
+    sent_counts::put(db, &counted, clock::now()).await?;
+    Ok(bytes)
+}
+
+/// Records the count of a message that arrived in the room `via`.
+pub(crate) async fn take(
+    tx: &mut ClientTx<'_>,
+    via: &RoomRow,
+    message: &Unattributed,
+    count: &Count,
+) -> Result<(), ClientError> {
+    let (room, device, number) = (message.room, message.device, count.number);
+    if !(1..MAX_COUNT).contains(&number) {
+        return Ok(());
+    }
+    let before = missing::raise(tx.vault.db()?, &room, &device, number).await?;
+    if before >= Some(number) {
+        return Ok(missing::close(tx.vault.db()?, &Gap { device, room, first: number, last: number }).await?);
+    }
+    let previous = Newest { room, count: number - 1, epoch: count.previous.unwrap_or(Epoch(0)) };
+    note_gap(tx, via, message, before, &previous).await
+}
+
+/// Processes a marker: the newest counts of its sender.
+pub(crate) async fn take_marker(
+    tx: &mut ClientTx<'_>,
+    via: &RoomRow,
+    message: &Unattributed,
+    newest: &[Newest],
+) -> Result<(), ClientError> {
+    // Whatever caused the marker may have cost a request or its answer, too.
+    missing::ask_again(tx.vault.db()?, &via.current, Some(&message.device)).await?;
+    tx.work = true;
+    if via.is_current() && newest.iter().any(|newest| newest.room != via.room) {
+        // The author may have entered this room only now, and has dropped its receipts until then.
+        slot_state::repeat(tx.vault.db()?, &via.room, SlotKind::Receipts).await?;
+    }
+    // A newcomer to a successor may have been a member before, and have lost the first invitation. Only the author knows.
+    let is_newcomer = !claimed_ancestors::of(tx.vault.db()?, &via.chat).await?.is_empty();
+    for newest in newest {
+        if newest.count < MAX_COUNT
+            && missing::has_place(tx.vault.db()?, &newest.room, &message.device).await?
+        {
+            let before = missing::raise(tx.vault.db()?, &newest.room, &message.device, newest.count).await?;
+            let epoch = if is_newcomer { newest.epoch.max(message.epoch) } else { newest.epoch };
+            note_gap(tx, via, message, before, &Newest { epoch, ..*newest }).await?;
+        }
+    }
+    Ok(())
+}
+
+/// Stores the gap between the count that was known and one that was sent.
+async fn note_gap(
+    tx: &mut ClientTx<'_>,
+    via: &RoomRow,
+    message: &Unattributed,
+    known: Option<u64>,
+    sent: &Newest,
+) -> Result<(), ClientError> {
+    let gap =
+        Gap { device: message.device, room: sent.room, first: known.unwrap_or(0) + 1, last: sent.count };
+    let own = tx.owner.device.device_id();
+    if gap.first > gap.last
+        || known.is_none() && sent.epoch < missing::first_epoch(tx.vault.db()?, &sent.room, &own).await?
+        || contacts::alias_and_standing(tx.vault.db()?, &message.account).await?.1 == Relationship::Blocked
+    {
+        return Ok(());
+    }
+    let needs_line = known.is_some() && via.kind != RoomKind::Own;
+    missing::put(
+        tx.vault.db()?,
+        &MissingRow { gap, account: message.account, via: via.current, needs_line },
+        tx.now,
+    )
+    .await?;
+    tx.work = true;
+    Ok(())
+}
+
+/// Checks whether a message is here already: from another room of its conversation, or under an earlier id.
+pub(crate) async fn is_duplicate(
+    tx: &mut ClientTx<'_>,
+    message: &Unattributed,
+    count: &Count,
+) -> Result<bool, ClientError> {
+    let (room, account, body_hash) = (&message.room, &message.account, &message.body_hash);
+    let id = message_id(account, room, &message.content);
+    let mut is_known = message::has_id(tx.vault.db()?, account, &id).await?;
+    for earlier in count.earlier.iter().flat_map(|earlier| earlier.iter()) {
+        is_known = is_known || message::replace_id(tx.vault.db()?, account, earlier, &id).await?;
+        // It may still come under that id.
+        let control = ControlMessage { room, account, id: earlier, sent: message.received, body_hash };
+        system_messages::note_control(tx.vault.db()?, &control, tx.now).await?;
+    }
+    if is_known {
+        undecrypted::close(tx.vault.db()?, body_hash).await?;
+    }
+    Ok(is_known)
+}
