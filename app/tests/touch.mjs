@@ -154,6 +154,19 @@ await play(async (add) => {
     assert.equal(await back(page), 1);
   });
 
+  await step('a sheet releases its layer as soon as an item is chosen', async () => {
+    await toChat();
+    await longPress(question);
+    assert.equal(await layers(page), 2);
+    // Within one task, so the sheet's `close` event has not fired yet.
+    const left = await item('Reply').evaluate((reply) => {
+      reply.click();
+      return [document.querySelectorAll('.sheet').length, document.documentElement.dataset.layers];
+    });
+    assert.deepEqual(left, [0, '1']);
+    await tap(button('Cancel'));
+  });
+
   await step('a swipe to the right replies, and other swipes do not', async () => {
     await toChat();
     await swipe(question, {right: 40});

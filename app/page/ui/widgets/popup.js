@@ -15,6 +15,9 @@ const GAP = 4;
 
 /** @typedef {Element | {x: number, y: number}} Anchor */
 
+/** @type {WeakMap<Element, () => void>} */
+const sheetClosers = new WeakMap();
+
 let isPointerDown = false;
 for (const type of ['pointerdown', 'pointerup', 'pointercancel']) {
   addEventListener(type, () => (isPointerDown = type === 'pointerdown'), {capture: true});
@@ -37,11 +40,8 @@ export function showPopup(popup, anchor, first) {
  */
 export function closePopup(element) {
   const frame = element.closest('[popover], .sheet');
-  if (frame instanceof HTMLDialogElement) {
-    frame.close();
-    // At once, because a toast goes into the last dialog.
-    frame.remove();
-  } else if (frame instanceof HTMLElement) frame.hidePopover();
+  if (frame instanceof HTMLDialogElement) sheetClosers.get(frame)?.();
+  else if (frame instanceof HTMLElement) frame.hidePopover();
 }
 
 /**
@@ -49,16 +49,20 @@ export function closePopup(element) {
  * @param {HTMLElement} popup
  */
 function showSheet(popup) {
-  const close = () => sheet.close();
+  // The `close` event comes up to a frame later. Until then, a toast would go into the closed sheet, and its layer
+  // would swallow the back gesture.
+  const close = () => {
+    sheet.close();
+    sheet.remove();
+    removeLayer();
+  };
   // A screen reader cannot tap beside the sheet.
   const handle = plainButton('sheet-handle', close, {'aria-label': t('close')});
   const sheet = h('dialog.sheet', {'aria-label': popup.getAttribute('aria-label') ?? t('menu')}, handle, popup);
   for (const name of ['role', 'aria-label']) popup.removeAttribute(name);
   const removeLayer = addLayer(close);
-  sheet.addEventListener('close', () => {
-    removeLayer();
-    sheet.remove();
-  });
+  sheetClosers.set(sheet, close);
+  sheet.addEventListener('close', close);
   sheet.addEventListener('click', (event) => closestTo(event, '.menu') || close());
   onSwipe(sheet, (direction) => direction === 'down' && {element: sheet, run: close});
   // The field would get the focus back, and raise a keyboard that the user may have put away.
