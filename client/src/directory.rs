@@ -11,11 +11,11 @@ use posthouse_spec::invite_link::InviteLink;
 use posthouse_spec::room::Role;
 use posthouse_spec::{AccountId, Cbor as _, Domain, RoomId};
 use reqwest::Method;
+use rusqlite::Connection;
 
 use crate::clock;
 use crate::context::Context;
 use crate::error::ClientError;
-use crate::vault::db::sql::SqliteConnection;
 use crate::vault::rooms::invite_links::LinkRow;
 use crate::vault::rooms::room::RoomRow;
 use crate::vault::rooms::teams::TeamKey;
@@ -97,19 +97,17 @@ pub(crate) async fn set_listing(
 
 /// Sends the relay what has changed about the groups that this account has listed. A link that it refuses is revoked.
 pub(crate) async fn update_listings(context: &Context) -> Result<(), ClientError> {
-    let listed = invite_links::listed(context.vault.read().await?.db()?).await?;
+    let listed = invite_links::listed(context.vault.read().await?.db()?)?;
     for (link, published) in listed {
         let mut reader = context.vault.read().await?;
         let db = reader.db()?;
-        let Some(room) = room::current(db, &link.room).await? else { continue };
+        let Some(room) = room::current(db, &link.room)? else { continue };
         let has_ended = link.revoked || room.is_over();
-        if !has_ended
-            && (!roster_checks::is_intact(db, &room).await?
-                || profiles::find(db, &room.chat).await?.is_none())
+        if !has_ended && (!roster_checks::is_intact(db, &room)? || profiles::find(db, &room.chat)?.is_none())
         {
             continue;
         }
-        let group = if has_ended { None } else { listing(db, context, &link, &room).await? };
+        let group = if has_ended { None } else { listing(db, context, &link, &room)? };
         let group = group.map(|group| group.to_cbor());
         // A device that has just got the link may not have caught up with the group.
         let is_behind = group.is_none() && link.is_adopted && !link.revoked && published.is_empty();
@@ -117,7 +115,7 @@ pub(crate) async fn update_listings(context: &Context) -> Result<(), ClientError
             continue;
         }
         let former =
-            if published.is_empty() { successors::former_rooms(db, &room.chat).await? } else { Vec::new() };
+            if published.is_empty() { successors::former_rooms(db, &room.chat)? } else { Vec::new() };
         drop(reader);
         for former in former {
             set_listing(context, &former, None).await?;
@@ -128,9 +126,9 @@ pub(crate) async fn update_listings(context: &Context) -> Result<(), ClientError
         }
         let (mut tx, group) = (context.vault.begin().await?, group.filter(|_| done.is_ok()));
         if group.is_none() {
-            invite_links::revoke(tx.db()?, link.id, clock::now()).await?;
+            invite_links::revoke(tx.db()?, link.id, clock::now())?;
         }
-        invite_links::set_listed(tx.db()?, link.id, group).await?;
+        invite_links::set_listed(tx.db()?, link.id, group)?;
         tx.commit().await?;
         done?;
     }
@@ -138,14 +136,14 @@ pub(crate) async fn update_listings(context: &Context) -> Result<(), ClientError
 }
 
 /// Returns the entry for a link, or `None` if this account no longer owns the group.
-async fn listing(
-    db: &mut SqliteConnection,
+fn listing(
+    db: &Connection,
     context: &Context,
     link: &LinkRow,
     room: &RoomRow,
 ) -> Result<Option<ListedGroup>, ClientError> {
     let own = context.owner.account.id();
-    if contexts::newest(db, &room.room).await?.is_none_or(|context| context.role(&own) != Role::Owner) {
+    if contexts::newest(db, &room.room)?.is_none_or(|context| context.role(&own) != Role::Owner) {
         return Ok(None);
     }
     let text = InviteLink {
@@ -153,7 +151,7 @@ async fn listing(
         key: link.secret.public(),
         tag: link_tag(&own, &link.room),
     };
-    Ok(profiles::find(db, &room.chat).await?.map(|profile| ListedGroup {
+    Ok(profiles::find(db, &room.chat)?.map(|profile| ListedGroup {
         name: Text::clipped(&profile.name),
         description: Text::clipped(&profile.description),
         link: Text::clipped(&text.to_string()),

@@ -2,8 +2,10 @@
 //! frames of a backup. It also contains the source of the history, which follows [in
 //! chunks](crate::backup::history_chunk).
 
+use posthouse_runtime::task::pause;
 use posthouse_spec::DeviceId;
 use posthouse_spec::cbor::List;
+use rusqlite::Connection;
 use zeroize::Zeroizing;
 
 use super::frame;
@@ -13,7 +15,6 @@ use crate::error::ClientError;
 use crate::error::device::DeviceFault;
 use crate::vault::account::history_transfers::{Secret, Wanted};
 use crate::vault::db::cell::Cell;
-use crate::vault::db::sql::SqliteConnection;
 use crate::vault::db::tables::{BACKUP_TABLES, HISTORY_TAKEN, OnConflict, Table};
 
 /// Number of rows that are read at once.
@@ -53,7 +54,7 @@ pub(super) enum TableAction {
 /// Serializes the data. Includes the wanted part of the history, the device that has it, and the
 /// shared secret for that transfer.
 pub(crate) async fn pack(
-    db: &mut SqliteConnection,
+    db: &mut Connection,
     giver: &DeviceId,
     secret: &Secret,
     wanted: &Wanted,
@@ -61,12 +62,13 @@ pub(crate) async fn pack(
     let mut out = Zeroizing::new(Vec::new());
     let mut tables = 1;
     for table in transferred() {
-        let columns = table.columns(&mut *db).await?;
+        let columns = table.columns(db)?;
         put(&mut out, &Frame::Head(head(table, &columns)?))?;
         tables += 1;
         let mut after = None;
         loop {
-            let page = table.rows(&mut *db, &columns, after, PAGE).await?;
+            pause().await;
+            let page = table.rows(db, &columns, after, PAGE)?;
             let Some(last) = page.last() else { break };
             after = Some(last.place);
             for placed in page {
@@ -85,15 +87,12 @@ pub(crate) async fn pack(
 }
 
 /// Stores the data in an empty vault.
-pub(crate) async fn unpack(db: &mut SqliteConnection, packed_up: &[u8]) -> Result<(), ClientError> {
+pub(crate) async fn unpack(db: &mut Connection, packed_up: &[u8]) -> Result<(), ClientError> {
     import_frames(db, packed_up, known, OnConflict::Fails).await
 }
 
 /// Stores only the source of the history, because the vault is not empty.
-pub(crate) async fn unpack_history_source(
-    db: &mut SqliteConnection,
-    packed_up: &[u8],
-) -> Result<(), ClientError> {
+pub(crate) async fn unpack_history_source(db: &mut Connection, packed_up: &[u8]) -> Result<(), ClientError> {
     let way = |name: &str| match known(name) {
         Some(TableAction::Import(table)) if table.name != HISTORY_TAKEN.name => Some(TableAction::Skip),
         known => known,
@@ -111,7 +110,7 @@ pub(super) fn row(cells: Vec<Cell>) -> Result<Frame, ClientError> {
 
 /// Stores the rows of frames in the vault. Frames of unknown tables are an error.
 pub(super) async fn import_frames(
-    db: &mut SqliteConnection,
+    db: &mut Connection,
     frames: &[u8],
     known: impl Fn(&str) -> Option<TableAction>,
     clash: OnConflict,
@@ -133,7 +132,7 @@ pub(super) async fn import_frames(
                 };
                 let columns: Vec<String> =
                     head.columns.iter().map(|column| column.as_str().to_owned()).collect();
-                let known = table.columns(&mut *db).await?;
+                let known = table.columns(db)?;
                 if columns.iter().any(|column| !known.contains(column)) {
                     return Err(unreadable(UNKNOWN_DATA).into());
                 }
@@ -141,7 +140,8 @@ pub(super) async fn import_frames(
             }
             Frame::Row(row) => match &into {
                 Some(Some((table, columns))) if row.cells.len() == columns.len() => {
-                    table.insert(&mut *db, columns, row.cells.into_vec(), clash).await?;
+                    pause().await;
+                    table.insert(db, columns, row.cells.into_vec(), clash)?;
                 }
                 Some(None) => {}
                 _ => return Err(unreadable("its frames are out of order").into()),

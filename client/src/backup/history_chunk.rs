@@ -1,9 +1,11 @@
 //! A chunk of the history that one device of an account transfers to another, in the frames of a
 //! backup. The transfer starts with the newest messages.
 
+use posthouse_runtime::task::pause;
 use posthouse_spec::cbor::Octets;
 use posthouse_spec::limits::MAX_LINK_MESSAGE;
 use posthouse_spec::{Millis, record};
+use rusqlite::Connection;
 
 use super::device_transfer::{TableAction, import_frames, put, row};
 use super::frame::{End, Frame};
@@ -11,7 +13,6 @@ use super::write::{head, unfit};
 use crate::error::ClientError;
 use crate::error::device::DeviceFault;
 use crate::vault::account::history_transfers::Wanted;
-use crate::vault::db::sql::SqliteConnection;
 use crate::vault::db::tables;
 use crate::vault::db::tables::{HISTORY_TABLES, OnConflict, REFERENCED_TABLES, Table};
 use crate::vault::rooms::successors;
@@ -107,11 +108,11 @@ pub(crate) fn percent(wanted: &Wanted) -> u64 {
 }
 
 /// Serializes the next chunk.
-pub(crate) async fn pack(db: &mut SqliteConnection, wanted: &Wanted) -> Result<Chunk, ClientError> {
+pub(crate) async fn pack(db: &mut Connection, wanted: &Wanted) -> Result<Chunk, ClientError> {
     let part = usize::try_from(wanted.part).ok().and_then(|part| PARTS.get(part));
     let unknown = || DeviceFault::Unreadable("it requests data that this version does not know".to_owned());
     let (table, condition) = part.ok_or_else(unknown)?;
-    let mut columns = table.columns(&mut *db).await?;
+    let mut columns = table.columns(db)?;
     if wanted.moments != Some(true) {
         columns.retain(|column| !matches!(column.as_str(), "moment" | "details"));
     }
@@ -122,7 +123,8 @@ pub(crate) async fn pack(db: &mut SqliteConnection, wanted: &Wanted) -> Result<C
     let mut below = place(wanted.below);
     let mut more = true;
     while more && frames.len() < CHUNK_BYTES {
-        let rows = table.rows_between(&mut *db, &columns, condition, (above, below), ROWS).await?;
+        pause().await;
+        let rows = table.rows_between(db, &columns, condition, (above, below), ROWS)?;
         more = rows.len() == ROWS as usize;
         for placed in rows {
             if frames.len() >= CHUNK_BYTES {
@@ -140,8 +142,8 @@ pub(crate) async fn pack(db: &mut SqliteConnection, wanted: &Wanted) -> Result<C
 
 /// Stores a chunk in the vault. Existing rows stay unchanged. This device then waits to be added to
 /// the new rooms.
-pub(crate) async fn unpack(db: &mut SqliteConnection, chunk: &Chunk, now: Millis) -> Result<(), ClientError> {
-    let before = tables::last_room(&mut *db).await?;
+pub(crate) async fn unpack(db: &mut Connection, chunk: &Chunk, now: Millis) -> Result<(), ClientError> {
+    let before = tables::last_room(db)?;
     let known = |name: &str| {
         HISTORY_TABLES
             .iter()
@@ -149,7 +151,7 @@ pub(crate) async fn unpack(db: &mut SqliteConnection, chunk: &Chunk, now: Millis
             .find(|table| table.name == name)
             .map(TableAction::Import)
     };
-    import_frames(&mut *db, &chunk.frames, known, OnConflict::Stays).await?;
-    tables::await_rooms_behind(db, before, now).await?;
-    Ok(successors::link(db).await?)
+    import_frames(db, &chunk.frames, known, OnConflict::Stays).await?;
+    tables::await_rooms_behind(db, before, now)?;
+    Ok(successors::link(db)?)
 }

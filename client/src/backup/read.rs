@@ -8,7 +8,9 @@ use futures::future::BoxFuture;
 use posthouse_crypto::recovery_typo::{RecoveryTypo, find_recovery_typo};
 use posthouse_crypto::{BadRecoveryCode, FileKey, RecoveryCode, SealError};
 use posthouse_runtime::fs::File;
+use posthouse_runtime::task::pause;
 use posthouse_spec::{AccountId, Alias, Millis, PublicKey};
+use rusqlite::Connection;
 
 use super::encrypted::EncryptedReader;
 use super::files::{Chunk, Collector};
@@ -21,7 +23,6 @@ use crate::error::history::HistoryError;
 use crate::files::download::blocking;
 use crate::text::recovery_words::only_words;
 use crate::vault::account::owner;
-use crate::vault::db::sql::SqliteConnection;
 use crate::vault::db::tables::{BACKUP_TABLES, OnConflict, Table};
 use crate::vault::files::blobs;
 use crate::vault::files::folder::ChunkFolder;
@@ -136,7 +137,7 @@ impl OpenBackup {
     /// `folder`; without one they are only checked. Damage among the files is no error, but in the report.
     pub(crate) fn load<'a>(
         mut self,
-        db: &'a mut SqliteConnection,
+        db: &'a mut Connection,
         folder: Option<&'a ChunkFolder>,
         now: Millis,
     ) -> BoxFuture<'a, Result<Report, ClientError>> {
@@ -171,8 +172,8 @@ impl OpenBackup {
                 Err(error) => return Err(error),
             };
             self.check(db).await?;
-            let mut files = BackupFiles::lacking(blobs::count_in_messages(db).await?);
-            for file in blobs::of_messages(db).await? {
+            let mut files = BackupFiles::lacking(blobs::count_in_messages(db)?);
+            for file in blobs::of_messages(db)? {
                 files.include(&file);
             }
             let Header { alias, account, created, .. } = self.header;
@@ -188,12 +189,12 @@ impl OpenBackup {
         })
     }
 
-    async fn load_table(&mut self, db: &mut SqliteConnection, head: &Head) -> Result<Contents, ClientError> {
+    async fn load_table(&mut self, db: &mut Connection, head: &Head) -> Result<Contents, ClientError> {
         let name = head.table.as_str();
         let Some(table) = BACKUP_TABLES.iter().find(|table| table.name == name) else {
             return Err(newer(&self.path, &format!("it contains {name}")).into());
         };
-        let columns = self.known_columns(db, table, head).await?;
+        let columns = self.known_columns(db, table, head)?;
         let mut seen = Digest::begin(head);
         let mut rows = 0;
         let tail = loop {
@@ -201,7 +202,8 @@ impl OpenBackup {
                 Frame::Row(row) if row.cells.len() == columns.len() => {
                     seen.take(&row);
                     rows += 1;
-                    table.insert(db, &columns, row.cells.into_vec(), OnConflict::Fails).await?;
+                    pause().await;
+                    table.insert(db, &columns, row.cells.into_vec(), OnConflict::Fails)?;
                 }
                 Frame::Tail(tail) => break tail,
                 _ => return Err(self.damaged("its frames are out of order").into()),
@@ -218,7 +220,7 @@ impl OpenBackup {
 
     async fn load_files(
         &mut self,
-        db: &mut SqliteConnection,
+        db: &mut Connection,
         folder: Option<&ChunkFolder>,
         head: &Head,
         now: Millis,
@@ -241,7 +243,7 @@ impl OpenBackup {
                 blocking(move || folder.put(&name, &chunk.sealed)).await?;
             }
             if let Some(file) = complete {
-                blobs::put(db, &file, true, now).await?;
+                blobs::put(db, &file, true, now)?;
             }
         };
         if (tail.rows, &*tail.digest) != (rows, seen.bytes().as_slice()) {
@@ -250,13 +252,8 @@ impl OpenBackup {
         Ok(Contents { table: files::TABLE.to_owned(), rows, digest: hex::encode(seen.bytes()) })
     }
 
-    async fn known_columns(
-        &self,
-        db: &mut SqliteConnection,
-        table: &Table,
-        head: &Head,
-    ) -> Result<Vec<String>, ClientError> {
-        let known = table.columns(db).await?;
+    fn known_columns(&self, db: &Connection, table: &Table, head: &Head) -> Result<Vec<String>, ClientError> {
+        let known = table.columns(db)?;
         let columns: Vec<String> = head.columns.iter().map(|column| column.as_str().to_owned()).collect();
         match columns.iter().find(|column| !known.contains(column)) {
             Some(column) => Err(newer(&self.path, &format!("it contains {} {column}", table.name)).into()),
@@ -265,15 +262,16 @@ impl OpenBackup {
     }
 
     /// Checks that the tables are readable as a vault and belong to the account.
-    async fn check(&self, db: &mut SqliteConnection) -> Result<(), ClientError> {
-        let owner = owner::load(&mut *db).await?;
+    async fn check(&self, db: &mut Connection) -> Result<(), ClientError> {
+        let owner = owner::load(db)?;
         let account = owner.map(|owner| (owner.account.id(), owner.account.recovery()));
         if account != Some((self.header.account, self.header.recovery)) {
             return Err(self.damaged("it contains another account than its header names").into());
         }
-        room::list(&mut *db).await?;
+        room::list(db)?;
         let mut after = 0;
-        while let Some(last) = message::behind(&mut *db, after, PAGE).await?.last() {
+        while let Some(last) = message::behind(db, after, PAGE)?.last() {
+            pause().await;
             after = last.local;
         }
         Ok(())

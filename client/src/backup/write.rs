@@ -5,8 +5,10 @@ use std::path::Path;
 
 use futures::future::BoxFuture;
 use posthouse_crypto::{FileKey, chunk_name};
+use posthouse_runtime::task::pause;
 use posthouse_spec::cbor::{List, Malformed, Octets, Text};
 use posthouse_spec::{Millis, SealKey};
+use rusqlite::Connection;
 
 use super::encrypted::EncryptedWriter;
 use super::files::Chunk;
@@ -19,7 +21,6 @@ use crate::files::download::blocking;
 use crate::vault::Vault;
 use crate::vault::account::owner::Owner;
 use crate::vault::db::file::AtomicFile;
-use crate::vault::db::sql::SqliteConnection;
 use crate::vault::db::tables::{BACKUP_TABLES, Table};
 use crate::vault::files::blobs::{self, BlobRow};
 use crate::vault::files::folder::ChunkFolder;
@@ -67,8 +68,8 @@ pub(crate) fn write<'a>(
         for table in BACKUP_TABLES {
             tables.push(write_table(reader.db()?, table, &mut out, path).await?);
         }
-        let mut files = BackupFiles::lacking(blobs::count_in_messages(reader.db()?).await?);
-        let here = blobs::of_messages(reader.db()?).await?;
+        let mut files = BackupFiles::lacking(blobs::count_in_messages(reader.db()?)?);
+        let here = blobs::of_messages(reader.db()?)?;
         drop(reader);
         if wanted == Files::Included && !here.is_empty() {
             tables.push(write_files(vault.files(), &here, &mut files, &mut out, path).await?);
@@ -99,18 +100,19 @@ fn begin(owner: &Owner, keys: &BackupKeys<'_>, now: Millis) -> Result<(FileKey, 
 }
 
 async fn write_table<W: Write + Send>(
-    db: &mut SqliteConnection,
+    db: &mut Connection,
     table: &Table,
     out: &mut EncryptedWriter<W>,
     path: &Path,
 ) -> Result<Contents, ClientError> {
-    let columns = table.columns(db).await?;
+    let columns = table.columns(db)?;
     let head = head(table, &columns)?;
     let mut digest = Digest::begin(&head);
     put(out, path, &Frame::Head(head))?;
     let (mut after, mut rows) = (None, 0);
     loop {
-        let page = table.rows(db, &columns, after, PAGE).await?;
+        pause().await;
+        let page = table.rows(db, &columns, after, PAGE)?;
         let Some(last) = page.last() else { break };
         after = Some(last.place);
         for placed in page {
@@ -163,14 +165,15 @@ fn put(out: &mut impl Write, path: &Path, frame: &Frame) -> Result<(), HistoryEr
 
 /// Returns the number of rows in a table and their digest over these columns.
 pub(super) async fn digest(
-    db: &mut SqliteConnection,
+    db: &mut Connection,
     table: &Table,
     columns: &[String],
 ) -> Result<(u64, [u8; 32]), ClientError> {
     let mut digest = Digest::begin(&head(table, columns)?);
     let (mut after, mut rows) = (None, 0);
     loop {
-        let page = table.rows(db, columns, after, PAGE).await?;
+        pause().await;
+        let page = table.rows(db, columns, after, PAGE)?;
         let Some(last) = page.last() else { break };
         after = Some(last.place);
         for placed in page {

@@ -56,7 +56,7 @@ impl Client {
         why: Option<String>,
         chosen: &[u64],
     ) -> Result<AbuseReport, ClientError> {
-        let known = contacts::by_alias(self.0.vault.read().await?.db()?, alias).await?;
+        let known = contacts::by_alias(self.0.vault.read().await?.db()?, alias)?;
         let asking = self.requests().await?.into_iter().find(|request| request.alias == *alias);
         let account = known.map(|contact| contact.account.id()).or(asking.map(|request| request.account));
         let account = account.ok_or_else(|| ClientError::UnknownPerson(alias.clone()))?;

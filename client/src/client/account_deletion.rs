@@ -32,7 +32,7 @@ impl Client {
     /// # Errors
     /// The vault cannot be read.
     pub async fn deleted(&self) -> Result<Option<Millis>, ClientError> {
-        let owner = owner::load(self.0.vault.read().await?.db()?).await?;
+        let owner = owner::load(self.0.vault.read().await?.db()?)?;
         Ok(owner.and_then(|owner| owner.deleted))
     }
 
@@ -66,7 +66,7 @@ impl Client {
 
     async fn note_deleted(&self, at: Millis) -> Result<Millis, ClientError> {
         let mut tx = self.0.vault.begin().await?;
-        owner::set_deleted(tx.db()?, at).await?;
+        owner::set_deleted(tx.db()?, at)?;
         tx.commit().await?;
         Ok(at)
     }

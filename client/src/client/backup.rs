@@ -48,10 +48,10 @@ impl Client {
             }
         }
         let mut tx = self.0.vault.begin().await?;
-        records::mirror(tx.db()?, clock::now()).await?;
-        own_move::keep_rosters(tx.db()?).await?;
+        records::mirror(tx.db()?, clock::now())?;
+        own_move::keep_rosters(tx.db()?)?;
         tx.commit().await?;
-        let backup = backup_key::of(self.0.vault.read().await?.db()?, &owner.account.recovery()).await?;
+        let backup = backup_key::of(self.0.vault.read().await?.db()?, &owner.account.recovery())?;
         let backup = backup.ok_or(HistoryError::NoBackupKey)?;
         let keys = BackupKeys { backup: &backup, vault: self.0.vault.key() };
         write::write(&self.0.vault, owner, keys, files, path, clock::now()).await
@@ -65,7 +65,7 @@ impl Client {
         let owner = &self.0.owner;
         let code = read::parse_recovery_code(words, &owner.account.recovery(), &owner.alias)?;
         let mut tx = self.0.vault.begin().await?;
-        backup_key::put(tx.db()?, &code).await?;
+        backup_key::put(tx.db()?, &code)?;
         Ok(tx.commit().await?)
     }
 
@@ -110,14 +110,14 @@ impl Client {
 
 async fn restore_into(vault: &Vault, path: &Path, words: &str) -> Result<Report, ClientError> {
     let mut tx = vault.begin().await?;
-    if owner::load(tx.db()?).await?.is_some() {
+    if owner::load(tx.db()?)?.is_some() {
         return Err(HistoryError::HasVault.into());
     }
     let opened = BackupFile::at(path)?.open_with_words(words)?;
     let restore = async move {
         let report = opened.load(tx.db()?, Some(vault.files()), clock::now()).await?;
-        tables::settle(tx.db()?, clock::now()).await?;
-        successors::link(tx.db()?).await?;
+        tables::settle(tx.db()?, clock::now())?;
+        successors::link(tx.db()?)?;
         tx.commit().await?;
         Ok::<_, ClientError>(report)
     };
@@ -129,7 +129,7 @@ async fn restore_into(vault: &Vault, path: &Path, words: &str) -> Result<Report,
 
 async fn test_restore(path: &Path, opened: OpenBackup) -> Result<Report, ClientError> {
     let mut scratch = Scratch::make().await?;
-    let report = opened.load(scratch.db(), None, clock::now()).await;
+    let report = opened.load(scratch.db()?, None, clock::now()).await;
     scratch.close().await?;
     match report? {
         Report { damage: Some(why), .. } => {

@@ -2,6 +2,7 @@
 //! devices only.
 
 use posthouse_spec::Alias;
+use rusqlite::Connection;
 
 use super::Client;
 use super::send::{check_length, check_person, store_outgoing};
@@ -14,7 +15,6 @@ use crate::model::message::Sent;
 use crate::rooms::client_tx::ClientTx;
 use crate::text::folding::folded_name;
 use crate::vault::account::broadcast_lists;
-use crate::vault::db::sql::SqliteConnection;
 use crate::vault::delivery::outgoing;
 use crate::vault::delivery::outgoing::To;
 use crate::vault::messages::message;
@@ -25,7 +25,7 @@ impl Client {
     /// # Errors
     /// The vault cannot be read.
     pub async fn lists(&self) -> Result<Vec<BroadcastList>, ClientError> {
-        Ok(broadcast_lists::all(self.0.vault.read().await?.db()?).await?)
+        Ok(broadcast_lists::all(self.0.vault.read().await?.db()?)?)
     }
 
     /// Returns a list. Case and accents of its name are ignored.
@@ -33,7 +33,7 @@ impl Client {
     /// # Errors
     /// There is no such list, or the vault cannot be read.
     pub async fn list(&self, name: &str) -> Result<BroadcastList, ClientError> {
-        find(self.0.vault.read().await?.db()?, name).await
+        find(self.0.vault.read().await?.db()?, name)
     }
 
     /// Creates a list.
@@ -44,14 +44,14 @@ impl Client {
     pub async fn create_list(&self, name: &str, people: &[Alias]) -> Result<BroadcastList, ClientError> {
         let name = check_list_name(name)?;
         let mut tx = self.0.vault.begin().await?;
-        let all = broadcast_lists::all(tx.db()?).await?;
+        let all = broadcast_lists::all(tx.db()?)?;
         check_name_is_free(&all, name)?;
         if all.len() >= MAX_LISTS {
             return Err(ListFault::TooMany.into());
         }
-        broadcast_lists::insert(tx.db()?, name, clock::now()).await?;
-        self.put(tx.db()?, name, people).await?;
-        let list = find(tx.db()?, name).await?;
+        broadcast_lists::insert(tx.db()?, name, clock::now())?;
+        self.put(tx.db()?, name, people)?;
+        let list = find(tx.db()?, name)?;
         tx.commit().await?;
         self.share_changes();
         Ok(list)
@@ -64,9 +64,9 @@ impl Client {
     /// written.
     pub async fn add_to_list(&self, name: &str, people: &[Alias]) -> Result<BroadcastList, ClientError> {
         let mut tx = self.0.vault.begin().await?;
-        let list = find(tx.db()?, name).await?;
-        self.put(tx.db()?, &list.name, people).await?;
-        let list = find(tx.db()?, name).await?;
+        let list = find(tx.db()?, name)?;
+        self.put(tx.db()?, &list.name, people)?;
+        let list = find(tx.db()?, name)?;
         tx.commit().await?;
         self.share_changes();
         Ok(list)
@@ -79,13 +79,13 @@ impl Client {
     /// removed then.
     pub async fn remove_from_list(&self, name: &str, people: &[Alias]) -> Result<BroadcastList, ClientError> {
         let mut tx = self.0.vault.begin().await?;
-        let list = find(tx.db()?, name).await?.name;
+        let list = find(tx.db()?, name)?.name;
         for alias in people {
-            if !broadcast_lists::remove(tx.db()?, &list, alias).await? {
+            if !broadcast_lists::remove(tx.db()?, &list, alias)? {
                 return Err(ListFault::NotOnIt { list, alias: alias.clone() }.into());
             }
         }
-        let list = find(tx.db()?, name).await?;
+        let list = find(tx.db()?, name)?;
         tx.commit().await?;
         self.share_changes();
         Ok(list)
@@ -98,12 +98,12 @@ impl Client {
     pub async fn rename_list(&self, name: &str, to: &str) -> Result<BroadcastList, ClientError> {
         let to = check_list_name(to)?;
         let mut tx = self.0.vault.begin().await?;
-        let list = find(tx.db()?, name).await?.name;
-        let mut others = broadcast_lists::all(tx.db()?).await?;
+        let list = find(tx.db()?, name)?.name;
+        let mut others = broadcast_lists::all(tx.db()?)?;
         others.retain(|other| other.name != list);
         check_name_is_free(&others, to)?;
-        broadcast_lists::rename(tx.db()?, &list, to).await?;
-        let list = find(tx.db()?, to).await?;
+        broadcast_lists::rename(tx.db()?, &list, to)?;
+        let list = find(tx.db()?, to)?;
         tx.commit().await?;
         self.share_changes();
         Ok(list)
@@ -115,8 +115,8 @@ impl Client {
     /// There is no such list, or the vault cannot be written.
     pub async fn delete_list(&self, name: &str) -> Result<String, ClientError> {
         let mut tx = self.0.vault.begin().await?;
-        let list = find(tx.db()?, name).await?.name;
-        broadcast_lists::delete(tx.db()?, &list).await?;
+        let list = find(tx.db()?, name)?.name;
+        broadcast_lists::delete(tx.db()?, &list)?;
         tx.commit().await?;
         self.share_changes();
         Ok(list)
@@ -137,7 +137,7 @@ impl Client {
         body: &MessageBody,
     ) -> Result<Vec<Sent>, ClientError> {
         let (mut tx, people) = self.begin_list_message(name, &body.text).await?;
-        let sent = store_for_each(&mut tx, people, body).await?;
+        let sent = store_for_each(&mut tx, people, body)?;
         self.finish(tx).await?;
         Ok(sent)
     }
@@ -166,7 +166,7 @@ impl Client {
 
     async fn forward_body_to_list(&self, body: MessageBody, name: &str) -> Result<Vec<Sent>, ClientError> {
         let (mut tx, people) = self.begin_list_message(name, &body.text).await?;
-        let sent = store_for_each(&mut tx, people, &body).await?;
+        let sent = store_for_each(&mut tx, people, &body)?;
         self.finish_with_uploads(tx, &body, &queued(&sent)).await?;
         Ok(sent)
     }
@@ -180,21 +180,21 @@ impl Client {
         self.0.enrolled()?;
         check_length(text)?;
         let mut tx = ClientTx::begin(&self.0).await?;
-        let list = find(tx.vault.db()?, name).await?;
+        let list = find(tx.vault.db()?, name)?;
         if list.people.is_empty() {
             return Err(ListFault::Empty(list.name).into());
         }
         Ok((tx, list.people))
     }
 
-    async fn put(&self, db: &mut SqliteConnection, list: &str, people: &[Alias]) -> Result<(), ClientError> {
+    fn put(&self, db: &Connection, list: &str, people: &[Alias]) -> Result<(), ClientError> {
         if let Some(own) = people.iter().find(|alias| **alias == self.0.owner.alias) {
             return Err(ClientError::OwnAlias(own.clone()));
         }
         for alias in people {
-            broadcast_lists::add(&mut *db, list, alias).await?;
+            broadcast_lists::add(db, list, alias)?;
         }
-        if find(db, list).await?.people.len() > MAX_PEOPLE {
+        if find(db, list)?.people.len() > MAX_PEOPLE {
             return Err(ListFault::Full.into());
         }
         Ok(())
@@ -202,14 +202,14 @@ impl Client {
 }
 
 /// Stores a message for each person. Those to blocked people fail at once.
-pub(super) async fn store_for_each(
+pub(super) fn store_for_each(
     tx: &mut ClientTx<'_>,
     people: Vec<Alias>,
     body: &MessageBody,
 ) -> Result<Vec<Sent>, ClientError> {
     let mut sent = Vec::new();
     for alias in people {
-        sent.push(send_one(tx, alias, body).await?);
+        sent.push(send_one(tx, alias, body)?);
     }
     Ok(sent)
 }
@@ -219,14 +219,14 @@ pub(super) fn queued(sent: &[Sent]) -> Vec<u64> {
     sent.iter().filter(|sent| sent.state == MessageState::Queued).map(|sent| sent.local).collect()
 }
 
-async fn send_one(tx: &mut ClientTx<'_>, alias: Alias, body: &MessageBody) -> Result<Sent, ClientError> {
+fn send_one(tx: &mut ClientTx<'_>, alias: Alias, body: &MessageBody) -> Result<Sent, ClientError> {
     let to = To::Person(alias.clone());
-    let (local, state) = match check_person(tx, &alias).await {
-        Ok(()) => (store_outgoing(tx, &to, body.clone()).await?, MessageState::Queued),
+    let (local, state) = match check_person(tx, &alias) {
+        Ok(()) => (store_outgoing(tx, &to, body.clone())?, MessageState::Queued),
         Err(error @ ClientError::Blocked(_)) => {
             let (own, now) = (tx.owner.account.id(), tx.now);
-            let local = outgoing::insert(tx.vault.db()?, &to, &own, body, now).await?;
-            message::set_failed(tx.vault.db()?, local, error.code(), &error.to_string()).await?;
+            let local = outgoing::insert(tx.vault.db()?, &to, &own, body, now)?;
+            message::set_failed(tx.vault.db()?, local, error.code(), &error.to_string())?;
             (local, MessageState::Failed)
         }
         Err(error) => return Err(error),
@@ -245,8 +245,8 @@ fn check_name_is_free(lists: &[BroadcastList], name: &str) -> Result<(), ListFau
     }
 }
 
-async fn find(db: &mut SqliteConnection, name: &str) -> Result<BroadcastList, ClientError> {
-    let mut found = broadcast_lists::all(db).await?;
+fn find(db: &Connection, name: &str) -> Result<BroadcastList, ClientError> {
+    let mut found = broadcast_lists::all(db)?;
     found.retain(|list| is_called(list, name));
     // In older vaults, the names of two lists may differ in an accent only.
     if found.len() > 1 {

@@ -6,6 +6,7 @@ use std::time::Duration;
 use posthouse_runtime::time;
 use posthouse_spec::client::Refusal;
 use posthouse_spec::{AccountId, Alias};
+use rusqlite::Connection;
 use tokio::sync::watch;
 
 use super::history::conversation_key;
@@ -22,7 +23,6 @@ use crate::rooms::client_tx::ClientTx;
 use crate::rooms::commits::key_packages::DEFAULT_SUITE;
 use crate::rooms::own_devices::clearing as cleared_record;
 use crate::vault::account::records;
-use crate::vault::db::sql::SqliteConnection;
 use crate::vault::messages::clearing::Cleared;
 use crate::vault::messages::retention::ConversationId;
 use crate::vault::messages::{clearing, imported, message, notes};
@@ -51,7 +51,7 @@ impl ChatChanges {
         loop {
             self.commits.mark_unchanged();
             let (changed, position) =
-                chat_log::after(vault.read_patiently().await?.db()?, &own, self.position).await?;
+                chat_log::after(vault.read_patiently().await?.db()?, &own, self.position)?;
             self.position = position;
             if !changed.chats.is_empty() {
                 return Ok(changed);
@@ -80,24 +80,24 @@ impl Client {
         let mut reader = self.0.vault.read().await?;
         let db = reader.db()?;
         let (within, mut rows) = match only {
-            None => (None, chats::all(db).await?),
+            None => (None, chats::all(db)?),
             Some(Conversation::Room(room)) if *room == notes::room_id(&own) => {
                 (Some(ConversationId::Peer(own)), Vec::new())
             }
-            Some(of) => match key_if_known(db, of).await? {
-                Some(within) => (Some(within), chats::of(db, within.id()).await?),
+            Some(of) => match key_if_known(db, of)? {
+                Some(within) => (Some(within), chats::of(db, within.id())?),
                 None => return Ok(Vec::new()),
             },
         };
         let real = rows.len();
         if within.is_none() || rows.is_empty() {
-            let others = chats::without_room(db, &own, DEFAULT_SUITE.code()).await?;
+            let others = chats::without_room(db, &own, DEFAULT_SUITE.code())?;
             let is_meant =
                 |row: &ChatRow| within.is_none_or(|within| row.listed.row.conversation() == within);
             rows.extend(others.into_iter().filter(is_meant));
         }
         let last: Vec<u64> = rows.iter().filter_map(|row| row.listed.last).collect();
-        let last = message::by_locals(db, &last).await?;
+        let last = message::by_locals(db, &last)?;
         let mut last: HashMap<u64, Message> = last.into_iter().map(|last| (last.local, last)).collect();
         let mut rooms = Vec::new();
         for (index, row) in rows.into_iter().enumerate() {
@@ -109,7 +109,7 @@ impl Client {
 
     async fn chat_room(
         &self,
-        db: &mut SqliteConnection,
+        db: &mut Connection,
         mut row: ChatRow,
         last: Option<Message>,
         stands_in: bool,
@@ -149,10 +149,9 @@ impl Client {
     /// The vault cannot be read.
     pub async fn unsent_in_chats(&self) -> Result<Vec<UnsentInChat>, ClientError> {
         let mut reader = self.0.vault.read().await?;
-        let failed = chats::unsent(reader.db()?).await?;
+        let failed = chats::unsent(reader.db()?)?;
         let locals: Vec<u64> = failed.keys().copied().collect();
-        let unsent = message::by_locals(reader.db()?, &locals)
-            .await?
+        let unsent = message::by_locals(reader.db()?, &locals)?
             .into_iter()
             .map(|last| UnsentInChat { failed: failed.get(&last.local).copied().unwrap_or_default(), last });
         Ok(unsent.collect())
@@ -164,7 +163,7 @@ impl Client {
     /// The vault cannot be read.
     pub async fn chat_changes(&self) -> Result<ChatChanges, ClientError> {
         let mut tx = self.0.vault.begin().await?;
-        let position = chat_log::start(tx.db()?).await?;
+        let position = chat_log::start(tx.db()?)?;
         tx.commit().await?;
         Ok(ChatChanges { client: self.clone(), commits: self.0.vault.commits(), position })
     }
@@ -175,11 +174,11 @@ impl Client {
     /// There is no such conversation, or the vault cannot be written.
     pub async fn pin_chat(&self, of: &Conversation, pinned: bool) -> Result<(), ClientError> {
         let mut tx = ClientTx::begin(&self.0).await?;
-        let within = conversation_key(tx.vault.db()?, of).await?;
-        set_flag(&mut tx, "pinned", &within, pinned).await?;
+        let within = conversation_key(tx.vault.db()?, of)?;
+        set_flag(&mut tx, "pinned", &within, pinned)?;
         if pinned {
-            set_flag(&mut tx, "archived", &within, false).await?;
-            set_flag(&mut tx, "removed", &within, false).await?;
+            set_flag(&mut tx, "archived", &within, false)?;
+            set_flag(&mut tx, "removed", &within, false)?;
         }
         tx.commit().await?;
         self.share_changes();
@@ -197,11 +196,11 @@ impl Client {
     pub async fn clear_chat(&self, of: &Conversation, remove: bool) -> Result<u64, ClientError> {
         let mut tx = ClientTx::begin(&self.0).await?;
         let alias = if let Conversation::With(alias) = of { Some(alias) } else { None };
-        let deleted = match conversation_key(tx.vault.db()?, of).await {
-            Ok(within) => clear_everywhere(&mut tx, &within, alias, remove).await?,
+        let deleted = match conversation_key(tx.vault.db()?, of) {
+            Ok(within) => clear_everywhere(&mut tx, &within, alias, remove)?,
             // Messages to an address that does not exist are only on this device.
             Err(unknown @ ClientError::UnknownConversation(_)) => {
-                match clearing::all(tx.vault.db()?, None, alias, Cleared::default()).await? {
+                match clearing::all(tx.vault.db()?, None, alias, Cleared::default())? {
                     (0, _) => return Err(unknown),
                     (deleted, _) => deleted,
                 }
@@ -224,7 +223,7 @@ impl Client {
         if *alias == self.0.owner.alias {
             return Ok(Some(self.0.owner.account.id()));
         }
-        let known = contacts::named(self.0.vault.read().await?.db()?, alias).await?;
+        let known = contacts::named(self.0.vault.read().await?.db()?, alias)?;
         if let Some((account, _)) = known {
             return Ok(Some(account));
         }
@@ -236,7 +235,7 @@ impl Client {
             known => known?,
         };
         let mut tx = self.0.vault.begin().await?;
-        let recognised = verification::update_contact(tx.db()?, &known).await;
+        let recognised = verification::update_contact(tx.db()?, &known);
         tx.commit().await?;
         recognised?;
         Ok(Some(known.account.id()))
@@ -247,54 +246,46 @@ impl Client {
     /// # Errors
     /// The vault cannot be read.
     pub async fn known_person(&self, account: &AccountId) -> Result<Option<Person>, ClientError> {
-        Ok(person::find(self.0.vault.read().await?.db()?, account).await?)
+        Ok(person::find(self.0.vault.read().await?.db()?, account)?)
     }
 }
 
-async fn key_if_known(
-    db: &mut SqliteConnection,
-    of: &Conversation,
-) -> Result<Option<ConversationId>, ClientError> {
-    match conversation_key(db, of).await {
+fn key_if_known(db: &Connection, of: &Conversation) -> Result<Option<ConversationId>, ClientError> {
+    match conversation_key(db, of) {
         Err(ClientError::UnknownConversation(_)) => Ok(None),
         key => key.map(Some),
     }
 }
 
 /// Deletes the messages here, and writes the records by which the other devices follow.
-async fn clear_everywhere(
+fn clear_everywhere(
     tx: &mut ClientTx<'_>,
     within: &ConversationId,
     alias: Option<&Alias>,
     remove: bool,
 ) -> Result<u64, ClientError> {
     let (name, now) = (cleared_record::record(within), tx.now);
-    let before = records::find(tx.vault.db()?, &name).await?.as_ref().and_then(cleared_record::read);
+    let before = records::find(tx.vault.db()?, &name)?.as_ref().and_then(cleared_record::read);
     let before = Cleared { at: tx.time(), ..before.unwrap_or_default() };
-    let (deleted, cleared) = clearing::all(tx.vault.db()?, Some(within.id()), alias, before).await?;
-    let deleted = deleted + imported::clear(tx.vault.db()?, within.id(), cleared.at).await?;
+    let (deleted, cleared) = clearing::all(tx.vault.db()?, Some(within.id()), alias, before)?;
+    let deleted = deleted + imported::clear(tx.vault.db()?, within.id(), cleared.at)?;
     let value = serde_json::to_string(&cleared).map_err(|error| VaultError::Content(error.to_string()))?;
-    records::set(tx.vault.db()?, &name, Some(value), now).await?;
-    set_flag(tx, "removed", within, remove).await?;
+    records::set(tx.vault.db()?, &name, Some(value), now)?;
+    set_flag(tx, "removed", within, remove)?;
     let ended: &[&str] =
         if remove { &["unread", "pinned", "archived", "draft", "draft-reply"] } else { &["unread"] };
     for kind in ended {
-        set_flag(tx, kind, within, false).await?;
+        set_flag(tx, kind, within, false)?;
     }
     Ok(deleted)
 }
 
 /// Sets the record `kind/CONVERSATION` to `true`, or deletes it.
-async fn set_flag(
-    tx: &mut ClientTx<'_>,
-    kind: &str,
-    within: &ConversationId,
-    on: bool,
-) -> Result<(), VaultError> {
+fn set_flag(tx: &mut ClientTx<'_>, kind: &str, within: &ConversationId, on: bool) -> Result<(), VaultError> {
     let (name, now) = (format!("{kind}/{within}"), tx.now);
     if on {
-        records::set(tx.vault.db()?, &name, Some("true".to_owned()), now).await
+        records::set(tx.vault.db()?, &name, Some("true".to_owned()), now)
     } else {
-        records::clear(tx.vault.db()?, &name, now).await
+        records::clear(tx.vault.db()?, &name, now)
     }
 }

@@ -24,7 +24,7 @@ impl Client {
     /// # Errors
     /// The vault cannot be read.
     pub async fn requests(&self) -> Result<Vec<Request>, ClientError> {
-        let open = requests::open(self.0.vault.read().await?.db()?).await?;
+        let open = requests::open(self.0.vault.read().await?.db()?)?;
         let mut asking = Vec::new();
         for request in open.iter().filter(|request| request.answer == Answer::Asking) {
             asking.push(sync::shown(&self.0, request).await?);
@@ -41,14 +41,14 @@ impl Client {
     /// There is no request from this alias, or the vault cannot be written.
     pub async fn accept(&self, alias: &Alias) -> Result<PeerRef, ClientError> {
         let mut tx = self.0.vault.begin().await?;
-        if let Some(newcomer) = contacts::newcomer(tx.db()?, alias).await? {
-            contacts::repin(tx.db()?, &newcomer, clock::now()).await?;
-            profiles::forget_introduction(tx.db()?, &alias.to_string()).await?;
+        if let Some(newcomer) = contacts::newcomer(tx.db()?, alias)? {
+            contacts::repin(tx.db()?, &newcomer, clock::now())?;
+            profiles::forget_introduction(tx.db()?, &alias.to_string())?;
         }
-        let contact = contacts::by_alias(tx.db()?, alias).await?;
-        let mut asked = requests::open(tx.db()?).await?;
+        let contact = contacts::by_alias(tx.db()?, alias)?;
+        let mut asked = requests::open(tx.db()?)?;
         // A rejected person can still write to the room of the request. It is joined now.
-        asked.extend(requests::rejected(tx.db()?).await?);
+        asked.extend(requests::rejected(tx.db()?)?);
         let mut asking = asking_as(asked, alias);
         // An alias belongs to one account. Requests of other accounts that claim it wait for the
         // check that drops them.
@@ -63,25 +63,22 @@ impl Client {
                 return Err(ClientError::NoRequest(alias.clone()));
             }
         };
-        let (_, standing) = contacts::alias_and_standing(tx.db()?, &account).await?;
+        let (_, standing) = contacts::alias_and_standing(tx.db()?, &account)?;
         // A script that accepts colleagues keeps working when they need no request any more.
-        if standing == Relationship::Contact
-            && asking.is_empty()
-            && !colleagues::has(tx.db()?, &account).await?
-        {
+        if standing == Relationship::Contact && asking.is_empty() && !colleagues::has(tx.db()?, &account)? {
             tx.commit().await?;
             return Err(ClientError::NoRequest(alias.clone()));
         }
         if standing == Relationship::Blocked {
-            contacts::set_blocked(tx.db()?, &account, false).await?;
+            contacts::set_blocked(tx.db()?, &account, false)?;
         }
         for request in asking.iter().filter(|request| request.account == account) {
-            records::clear(tx.db()?, &format!("refused/{}", request.room), clock::now()).await?;
-            requests::set_consented(tx.db()?, &request.room).await?;
+            records::clear(tx.db()?, &format!("refused/{}", request.room), clock::now())?;
+            requests::set_consented(tx.db()?, &request.room)?;
         }
-        requests::reopen(tx.db()?, &account).await?;
-        contacts::consent(tx.db()?, &account).await?;
-        requests::answer(tx.db()?, &account, Answer::Accepted).await?;
+        requests::reopen(tx.db()?, &account)?;
+        contacts::consent(tx.db()?, &account)?;
+        requests::answer(tx.db()?, &account, Answer::Accepted)?;
         tx.commit().await?;
         for request in asking
             .into_iter()
@@ -103,15 +100,15 @@ impl Client {
     /// There is no request from this alias, or the vault cannot be written.
     pub async fn reject(&self, alias: Option<&Alias>) -> Result<Vec<PeerRef>, ClientError> {
         let mut tx = self.0.vault.begin().await?;
-        let asking = requests::open(tx.db()?).await?.into_iter().filter(|request| {
+        let asking = requests::open(tx.db()?)?.into_iter().filter(|request| {
             request.answer == Answer::Asking && alias.is_none_or(|alias| request.alias == *alias)
         });
         let mut rejected: Vec<PeerRef> = Vec::new();
         for request in asking {
-            requests::reject(tx.db()?, &request.room).await?;
-            deferred::clear(tx.db()?, &request.room).await?;
+            requests::reject(tx.db()?, &request.room)?;
+            deferred::clear(tx.db()?, &request.room)?;
             let refused = format!("refused/{}", request.room);
-            records::set(tx.db()?, &refused, Some("true".to_owned()), clock::now()).await?;
+            records::set(tx.db()?, &refused, Some("true".to_owned()), clock::now())?;
             let who = PeerRef { alias: Some(request.alias), account: request.account };
             if !rejected.contains(&who) {
                 rejected.push(who);
@@ -132,19 +129,19 @@ impl Client {
     /// The alias is unknown, or the vault cannot be written.
     pub async fn block(&self, alias: &Alias) -> Result<PeerRef, ClientError> {
         let mut tx = self.0.vault.begin().await?;
-        let contact = contacts::by_alias(tx.db()?, alias).await?.map(|contact| contact.account.id());
-        let open = requests::open(tx.db()?).await?;
+        let contact = contacts::by_alias(tx.db()?, alias)?.map(|contact| contact.account.id());
+        let open = requests::open(tx.db()?)?;
         let mut accounts: Vec<AccountId> =
             open.iter().filter(|request| request.alias == *alias).map(|request| request.account).collect();
         accounts.extend(contact);
         accounts.sort_unstable();
         accounts.dedup();
         for account in &accounts {
-            contacts::set_blocked(tx.db()?, account, true).await?;
+            contacts::set_blocked(tx.db()?, account, true)?;
         }
         for request in open.iter().filter(|request| accounts.contains(&request.account)) {
-            requests::reject(tx.db()?, &request.room).await?;
-            deferred::clear(tx.db()?, &request.room).await?;
+            requests::reject(tx.db()?, &request.room)?;
+            deferred::clear(tx.db()?, &request.room)?;
         }
         tx.commit().await?;
         self.0.signals.want_work();
@@ -165,7 +162,7 @@ impl Client {
         }
         let (newcomer, contact) = {
             let mut reader = self.0.vault.read().await?;
-            (contacts::newcomer(reader.db()?, alias).await?, contacts::by_alias(reader.db()?, alias).await?)
+            (contacts::newcomer(reader.db()?, alias)?, contacts::by_alias(reader.db()?, alias)?)
         };
         let changed = newcomer.is_some();
         let account = match (newcomer, contact) {
@@ -174,7 +171,7 @@ impl Client {
             (None, None) => {
                 let known = verification::look_up(&self.0, alias).await?;
                 let mut tx = self.0.vault.begin().await?;
-                let recognised = verification::update_contact(tx.db()?, &known).await;
+                let recognised = verification::update_contact(tx.db()?, &known);
                 tx.commit().await?;
                 recognised?;
                 known.account
@@ -184,7 +181,7 @@ impl Client {
         let account = account.id();
         // The result is returned with the number.
         first_contact::refresh(&self.0, &alias.domain).await?;
-        let person = person::find(self.0.vault.read().await?.db()?, &account).await?;
+        let person = person::find(self.0.vault.read().await?.db()?, &account)?;
         let proof = person.map(|person| person.proof).unwrap_or_default();
         Ok(SafetyNumber { alias: alias.clone(), account, number, changed, proof })
     }
@@ -199,7 +196,7 @@ impl Client {
         let compared = self.verify(alias).await?;
         let mut tx = self.0.vault.begin().await?;
         let record = records::verified(&compared.account);
-        records::set(tx.db()?, &record, Some("true".to_owned()), clock::now()).await?;
+        records::set(tx.db()?, &record, Some("true".to_owned()), clock::now())?;
         tx.commit().await?;
         self.0.signals.connection.notify_one();
         self.0.signals.want_work();

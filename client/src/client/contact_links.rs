@@ -18,10 +18,10 @@ impl Client {
     pub async fn pin_contact(&self, link: &ContactLink) -> Result<(), ClientError> {
         let own = self.whoami().await?;
         let mut tx = self.0.vault.begin().await?;
-        let known = contacts::named(tx.db()?, &link.alias).await?.map(|(account, _)| account);
+        let known = contacts::named(tx.db()?, &link.alias)?.map(|(account, _)| account);
         let known = if link.alias == own.alias { Some(own.account) } else { known };
         if known.is_none() {
-            contact_links::put(tx.db()?, link, clock::now()).await?;
+            contact_links::put(tx.db()?, link, clock::now())?;
         }
         tx.commit().await?;
         if known.is_some_and(|known| known != link.account) {
@@ -38,7 +38,7 @@ impl Client {
     /// The vault cannot be written.
     pub async fn forget_contact_link(&self, alias: &Alias) -> Result<(), ClientError> {
         let mut tx = self.0.vault.begin().await?;
-        contact_links::forget(tx.db()?, alias, clock::now()).await?;
+        contact_links::forget(tx.db()?, alias, clock::now())?;
         tx.commit().await?;
         self.share_changes();
         Ok(())

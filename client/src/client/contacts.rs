@@ -23,7 +23,7 @@ impl Client {
     /// # Errors
     /// The vault cannot be read.
     pub async fn contacts(&self) -> Result<Vec<Person>, ClientError> {
-        Ok(person::list(self.0.vault.read().await?.db()?).await?)
+        Ok(person::list(self.0.vault.read().await?.db()?)?)
     }
 
     /// Returns the person with this alias, if [`Client::contacts`] lists them.
@@ -31,7 +31,7 @@ impl Client {
     /// # Errors
     /// The vault cannot be read.
     pub async fn contact(&self, alias: &Alias) -> Result<Option<Person>, ClientError> {
-        Ok(person::listed(self.0.vault.read().await?.db()?, alias).await?)
+        Ok(person::listed(self.0.vault.read().await?.db()?, alias)?)
     }
 
     /// Returns the ids of all direct rooms with a person, in any state.
@@ -39,7 +39,7 @@ impl Client {
     /// # Errors
     /// The vault cannot be read.
     pub async fn direct_rooms(&self, alias: &Alias) -> Result<Vec<RoomId>, ClientError> {
-        Ok(room::all_direct(self.0.vault.read().await?.db()?, alias).await?)
+        Ok(room::all_direct(self.0.vault.read().await?.db()?, alias)?)
     }
 
     /// Returns the last queued message to each person. A direct message gets its room when it is encrypted, so
@@ -48,7 +48,7 @@ impl Client {
     /// # Errors
     /// The vault cannot be read.
     pub async fn last_queued(&self) -> Result<Vec<Message>, ClientError> {
-        Ok(message::last_queued(self.0.vault.read().await?.db()?).await?)
+        Ok(message::last_queued(self.0.vault.read().await?.db()?)?)
     }
 
     /// Sets a private name or note for a person. An empty text removes it.
@@ -79,7 +79,7 @@ impl Client {
             self.set_record(&label.record(&account), None).await?;
         }
         let mut tx = self.0.vault.begin().await?;
-        person::forget(tx.db()?, &account).await?;
+        person::forget(tx.db()?, &account)?;
         tx.commit().await?;
         self.share_changes();
         self.person(&account).await
@@ -93,7 +93,7 @@ impl Client {
         match alias {
             Some(alias) if *alias != self.0.owner.alias => {
                 let account = self.account_of(alias).await?;
-                let row = profiles::find(self.0.vault.read().await?.db()?, &account).await?;
+                let row = profiles::find(self.0.vault.read().await?.db()?, &account)?;
                 Ok(row.map_or_else(PersonProfile::default, |row| PersonProfile {
                     name: row.name,
                     status: row.status,
@@ -101,7 +101,7 @@ impl Client {
                 }))
             }
             _ => {
-                let own = own_profile::find(self.0.vault.read().await?.db()?).await?;
+                let own = own_profile::find(self.0.vault.read().await?.db()?)?;
                 Ok(own.map(|(_, own)| own).unwrap_or_default())
             }
         }
@@ -115,7 +115,7 @@ impl Client {
     pub async fn set_profile(&self, change: &ProfileChange) -> Result<PersonProfile, ClientError> {
         let picture = self.new_picture(&change.picture).await?;
         let mut tx = self.0.vault.begin().await?;
-        let mut own = own_profile::find(tx.db()?).await?.map(|(_, own)| own).unwrap_or_default();
+        let mut own = own_profile::find(tx.db()?)?.map(|(_, own)| own).unwrap_or_default();
         own.name = change.name.clone().unwrap_or(own.name);
         own.status = change.description.clone().unwrap_or(own.status);
         check("name", own.name.len(), MAX_PERSON_NAME)?;
@@ -124,10 +124,9 @@ impl Client {
             let (small, large) = picture.map_or((None, None), |new| (Some(new.small), new.large));
             own.picture = small.map(Base64);
             let versions = own.picture.as_ref().zip(large.as_ref());
-            own_profile::put_large_picture(tx.db()?, self.0.owner.account.id(), versions, clock::now())
-                .await?;
+            own_profile::put_large_picture(tx.db()?, self.0.owner.account.id(), versions, clock::now())?;
         }
-        own_profile::put(tx.db()?, &own, clock::now()).await?;
+        own_profile::put(tx.db()?, &own, clock::now())?;
         tx.commit().await?;
         self.share_changes();
         self.0.signals.files.notify_waiters();
@@ -144,12 +143,12 @@ impl Client {
     }
 
     pub(super) async fn account_of(&self, alias: &Alias) -> Result<AccountId, ClientError> {
-        let contact = contacts::by_alias(self.0.vault.read().await?.db()?, alias).await?;
+        let contact = contacts::by_alias(self.0.vault.read().await?.db()?, alias)?;
         contact.map(|contact| contact.account.id()).ok_or_else(|| ClientError::UnknownPerson(alias.clone()))
     }
 
     async fn person(&self, account: &AccountId) -> Result<Person, ClientError> {
-        let person = person::find(self.0.vault.read().await?.db()?, account).await?;
+        let person = person::find(self.0.vault.read().await?.db()?, account)?;
         person.ok_or_else(|| VaultError::Content("a person who was just stored".to_owned()).into())
     }
 }

@@ -5,6 +5,7 @@ use posthouse_spec::cbor::Cbor as _;
 use posthouse_spec::content::{Fact, MimiContent, Pin, Timer};
 use posthouse_spec::limits::MAX_TIMER;
 use posthouse_spec::{AccountId, Millis};
+use rusqlite::Connection;
 
 use super::Client;
 use super::history::conversation_key;
@@ -19,7 +20,6 @@ use crate::rooms::inbound::facts::settle;
 use crate::rooms::own_devices::notes;
 use crate::rooms::room_events::OwnChange;
 use crate::vault::account::records;
-use crate::vault::db::sql::SqliteConnection;
 use crate::vault::delivery::outgoing::To;
 use crate::vault::delivery::{outbox, outgoing};
 use crate::vault::messages::actions;
@@ -40,8 +40,8 @@ impl Client {
     /// There is no such conversation, or the vault cannot be read.
     pub async fn timer(&self, of: &Conversation) -> Result<Option<u64>, ClientError> {
         let mut reader = self.0.vault.read().await?;
-        let within = conversation_key(reader.db()?, of).await?;
-        Ok(facts::find(reader.db()?, &within, &Subject::Timer).await?.and_then(|fact| fact.value))
+        let within = conversation_key(reader.db()?, of)?;
+        Ok(facts::find(reader.db()?, &within, &Subject::Timer)?.and_then(|fact| fact.value))
     }
 
     /// Sets the lifetime of new messages after they are read, seconds. It applies to all members.
@@ -84,8 +84,8 @@ impl Client {
     /// There is no such conversation, or the vault cannot be read.
     pub async fn draft(&self, of: &Conversation) -> Result<Option<String>, ClientError> {
         let mut reader = self.0.vault.read().await?;
-        let name = draft_of(&conversation_key(reader.db()?, of).await?);
-        let record = records::find(reader.db()?, &name).await?;
+        let name = draft_of(&conversation_key(reader.db()?, of)?);
+        let record = records::find(reader.db()?, &name)?;
         let text = record.and_then(|record| record.value).map(|json| serde_json::from_str(&json)).transpose();
         text.map_err(|error| VaultError::Content(format!("a draft: {error}")).into())
     }
@@ -98,7 +98,7 @@ impl Client {
         if text.len() > MAX_DRAFT {
             return Err(ClientError::TextTooLong { len: text.len(), limit: MAX_DRAFT });
         }
-        let name = draft_of(&conversation_key(self.0.vault.read().await?.db()?, of).await?);
+        let name = draft_of(&conversation_key(self.0.vault.read().await?.db()?, of)?);
         self.set_record(&name, (!text.is_empty()).then(|| serde_json::Value::from(text).to_string())).await
     }
 
@@ -108,11 +108,11 @@ impl Client {
     /// There is no such conversation, or the vault cannot be read.
     pub async fn draft_reply(&self, of: &Conversation) -> Result<Option<u64>, ClientError> {
         let mut reader = self.0.vault.read().await?;
-        let within = conversation_key(reader.db()?, of).await?;
-        let record = records::find(reader.db()?, &format!("draft-reply/{within}")).await?;
+        let within = conversation_key(reader.db()?, of)?;
+        let record = records::find(reader.db()?, &format!("draft-reply/{within}"))?;
         let id = record.and_then(|record| serde_json::from_str(&record.value?).ok());
         let Some(id) = id else { return Ok(None) };
-        let answered = actions::target(reader.db()?, &within, &id).await?;
+        let answered = actions::target(reader.db()?, &within, &id)?;
         Ok(answered.filter(|answered| answered.is_text && !answered.deleted).map(|answered| answered.local))
     }
 
@@ -122,7 +122,7 @@ impl Client {
     /// There is no such conversation, it has no such message, the message cannot be answered, or the vault cannot be
     /// written.
     pub async fn set_draft_reply(&self, of: &Conversation, local: Option<u64>) -> Result<(), ClientError> {
-        let within = conversation_key(self.0.vault.read().await?.db()?, of).await?;
+        let within = conversation_key(self.0.vault.read().await?.db()?, of)?;
         let name = format!("draft-reply/{within}");
         let Some(local) = local else { return self.clear_record(&name).await };
         let (message, id, _) = self.sent_message(local).await?;
@@ -131,7 +131,7 @@ impl Client {
             return Err(ClientError::UnknownMessage(local));
         }
         let value = Some(format!("\"{id}\""));
-        let stored = records::find(self.0.vault.read().await?.db()?, &name).await?;
+        let stored = records::find(self.0.vault.read().await?.db()?, &name)?;
         if stored.and_then(|record| record.value) == value {
             Ok(())
         } else {
@@ -141,7 +141,7 @@ impl Client {
 
     /// Deletes a record that all devices of this account share, if it has a value.
     async fn clear_record(&self, name: &str) -> Result<(), ClientError> {
-        let stored = records::find(self.0.vault.read().await?.db()?, name).await?;
+        let stored = records::find(self.0.vault.read().await?.db()?, name)?;
         if stored.is_some_and(|record| record.value.is_some()) {
             self.set_record(name, None).await
         } else {
@@ -152,7 +152,7 @@ impl Client {
     /// Sets a record that all devices of this account share.
     pub(super) async fn set_record(&self, name: &str, value: Option<String>) -> Result<(), ClientError> {
         let mut tx = self.0.vault.begin().await?;
-        records::set(tx.db()?, name, value, clock::now()).await?;
+        records::set(tx.db()?, name, value, clock::now())?;
         tx.commit().await?;
         self.share_changes();
         Ok(())
@@ -167,30 +167,30 @@ impl Client {
     ) -> Result<u64, ClientError> {
         self.0.enrolled()?;
         let mut tx = ClientTx::begin(&self.0).await?;
-        let within = conversation_key(tx.vault.db()?, of).await?;
+        let within = conversation_key(tx.vault.db()?, of)?;
         let (to, room) = match within {
             ConversationId::Peer(peer) if peer == tx.owner.account.id() => {
                 (To::Person(tx.owner.alias.clone()), notes::room_of(tx.owner))
             }
             ConversationId::Peer(peer) => {
-                let to = alias_of(tx.vault.db()?, of, &peer).await?;
+                let to = alias_of(tx.vault.db()?, of, &peer)?;
                 if let To::Person(alias) = &to {
-                    check_person(&mut tx, alias).await?;
+                    check_person(&mut tx, alias)?;
                 }
-                let room = room::direct(tx.vault.db()?, &peer).await?;
+                let room = room::direct(tx.vault.db()?, &peer)?;
                 (to, room.ok_or_else(|| ClientError::UnknownConversation(format!("with account {peer}")))?)
             }
             ConversationId::Room(room) => {
-                let row = usable_room(&mut tx, &room).await?;
-                let (context, role) = context_and_role(&mut tx, &row).await?;
+                let row = usable_room(&mut tx, &room)?;
+                let (context, role) = context_and_role(&mut tx, &row)?;
                 if role < context.policy.change {
                     return Err(not_allowed("change its settings", context.policy.change, role));
                 }
                 (To::Room(room), row)
             }
         };
-        let stands = facts::find(tx.vault.db()?, &within, &subject).await?;
-        let change = OwnChange::after(&mut tx, &within, stands.map_or(0, |fact| fact.version)).await?;
+        let stands = facts::find(tx.vault.db()?, &within, &subject)?;
+        let change = OwnChange::after(&mut tx, &within, stands.map_or(0, |fact| fact.version))?;
         let fact = fact(change.version);
         let content = change.date(MimiContent::fact(rand::random(), &fact)).to_cbor();
         let (own, now) = (self.0.owner.account.id(), tx.now);
@@ -198,20 +198,20 @@ impl Client {
         let about = if let Subject::Pin(message) = &subject { Some(message) } else { None };
         let mark =
             outgoing::Outgoing { to: &to, author: &own, id: &id, about, content: &content, quiet: false };
-        let queued = outgoing::insert_mark(tx.vault.db()?, &mark, now).await?;
-        outbox::intend_to(tx.vault.db()?, queued, &to).await?;
-        own_settings::put(tx.vault.db()?, &within, Some(&subject), change.version, &content).await?;
-        settle(&mut tx, &room, own, id, change.version, &fact, change.happened(id)).await?;
+        let queued = outgoing::insert_mark(tx.vault.db()?, &mark, now)?;
+        outbox::intend_to(tx.vault.db()?, queued, &to)?;
+        own_settings::put(tx.vault.db()?, &within, Some(&subject), change.version, &content)?;
+        settle(&mut tx, &room, own, id, change.version, &fact, change.happened(id))?;
         self.finish(tx).await?;
         Ok(queued)
     }
 }
 
-async fn alias_of(db: &mut SqliteConnection, of: &Conversation, peer: &AccountId) -> Result<To, ClientError> {
+fn alias_of(db: &Connection, of: &Conversation, peer: &AccountId) -> Result<To, ClientError> {
     match of {
         Conversation::With(alias) => Ok(To::Person(alias.clone())),
         Conversation::Room(room) => {
-            let (alias, _) = contacts::alias_and_standing(db, peer).await?;
+            let (alias, _) = contacts::alias_and_standing(db, peer)?;
             alias.map(To::Person).ok_or_else(|| ClientError::UnknownConversation(room.to_string()))
         }
     }
@@ -257,7 +257,7 @@ impl Client {
         shelf: ConversationFlag,
         on: bool,
     ) -> Result<(), ClientError> {
-        let within = conversation_key(self.0.vault.read().await?.db()?, of).await?;
+        let within = conversation_key(self.0.vault.read().await?.db()?, of)?;
         let value = match shelf {
             ConversationFlag::Muted(Some(seconds)) => {
                 let until = clock::now().0.saturating_add(seconds.saturating_mul(1000));
@@ -279,8 +279,8 @@ impl Client {
     pub async fn clear_unread_mark(&self, of: &Conversation) -> Result<(), ClientError> {
         let mut tx = self.0.vault.begin().await?;
         // The peer of an imported conversation may be unknown. Such a conversation has no markings.
-        if let Ok(within) = conversation_key(tx.db()?, of).await {
-            records::clear(tx.db()?, &ConversationFlag::Unread.record(&within), clock::now()).await?;
+        if let Ok(within) = conversation_key(tx.db()?, of) {
+            records::clear(tx.db()?, &ConversationFlag::Unread.record(&within), clock::now())?;
         }
         tx.commit().await?;
         self.share_changes();

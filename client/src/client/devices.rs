@@ -71,7 +71,7 @@ impl Client {
                 relay.ask(owner, doing, Method::GET, "/v1/devices", None::<&()>).await?;
             online.extend(answer.devices.into_iter().map(|info| (info.device, info)));
         }
-        let names = device_names::all(self.0.vault.read().await?.db()?).await?;
+        let names = device_names::all(self.0.vault.read().await?.db()?)?;
         let account = self.0.owner.account.now();
         let added = added(&account);
         let own = self.0.owner.device.device_id();
@@ -99,7 +99,7 @@ impl Client {
         let mut found = self.find_device(which).await?;
         let name = checked_name(&keeping_site(name.as_str(), found.name.as_deref().unwrap_or_default()))?;
         let mut tx = self.0.vault.begin().await?;
-        device_names::put(tx.db()?, &found.device, name.as_str()).await?;
+        device_names::put(tx.db()?, &found.device, name.as_str())?;
         tx.commit().await?;
         self.share_changes();
         found.name = Some(name.as_str().to_owned());
@@ -168,11 +168,11 @@ impl Client {
         let after =
             account_chain::overrule(&self.0.relay, &owner.alias, (*account).clone(), doing, &goes).await?;
         let mut tx = ClientTx::begin(&self.0).await?;
-        verification::update_own_account(tx.vault.db()?, owner, &after).await?;
+        verification::update_own_account(tx.vault.db()?, owner, &after)?;
         if found.own {
-            owner::set_revoked(tx.vault.db()?, clock::now()).await?;
+            owner::set_revoked(tx.vault.db()?, clock::now())?;
         } else {
-            devices::follow(&mut tx, &owner.account.id(), Urgency::Now).await?;
+            devices::follow(&mut tx, &owner.account.id(), Urgency::Now)?;
         }
         tx.commit().await?;
         self.0.signals.want_work();
@@ -183,7 +183,7 @@ impl Client {
 
     /// Returns the stored data of current and former devices.
     async fn describe(&self, account: &Account, devices: &[DeviceId]) -> Result<Vec<Device>, ClientError> {
-        let names = device_names::all(self.0.vault.read().await?.db()?).await?;
+        let names = device_names::all(self.0.vault.read().await?.db()?)?;
         let (added, own) = (added(account), self.0.owner.device.device_id());
         let shown = devices.iter().map(|device| Device {
             device: *device,

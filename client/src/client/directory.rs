@@ -123,10 +123,9 @@ impl Client {
             return Err(failed(doing, &format!("a group follows at most {MAX_FOLLOWED_TEAMS}")));
         }
         let mut tx = ClientTx::begin(&self.0).await?;
-        let row = owned(&mut tx, room, "choose its teams").await?;
-        if let Some(left) =
-            teams::member(tx.vault.db()?, &row.chat, &self.0.owner.account.id(), Tie::Left).await?
-            && teams::known(tx.vault.db()?, &left.team).await?.problem.is_none()
+        let row = owned(&mut tx, room, "choose its teams")?;
+        if let Some(left) = teams::member(tx.vault.db()?, &row.chat, &self.0.owner.account.id(), Tie::Left)?
+            && teams::known(tx.vault.db()?, &left.team)?.problem.is_none()
         {
             return Err(failed(
                 doing,
@@ -134,8 +133,8 @@ impl Client {
             ));
         }
         let (before, homes) =
-            (teams::rule(tx.vault.db()?, &row.chat).await?, team_rule::homes(tx.vault.db()?, &row).await?);
-        let space = team_changes::free_leaves(tx.vault.db()?, &row).await?;
+            (teams::rule(tx.vault.db()?, &row.chat)?, team_rule::homes(tx.vault.db()?, &row)?);
+        let space = team_changes::free_leaves(tx.vault.db()?, &row)?;
         tx.commit().await?;
 
         let (mut followed, mut newcomers, mut confirmed) = (Vec::new(), BTreeSet::new(), Vec::new());
@@ -171,21 +170,20 @@ impl Client {
         }
 
         let mut tx = ClientTx::begin(&self.0).await?;
-        let row = owned(&mut tx, room, "choose its teams").await?;
+        let row = owned(&mut tx, room, "choose its teams")?;
         let version = tx.time().0.max(before.map_or(0, |before| before.version + 1));
         team_rule::take(
             &mut tx,
             &row,
             self.0.owner.account.id(),
             &TeamRule { version, teams: List::new(followed).unwrap_or_default() },
-        )
-        .await?;
+        )?;
         for (account, team) in confirmed {
             let member = TeamMember { team, tie: Tie::Confirmed, since: tx.now };
-            teams::put_member(tx.vault.db()?, &row.chat, &account, Some(&member)).await?;
+            teams::put_member(tx.vault.db()?, &row.chat, &account, Some(&member))?;
         }
-        team_choice::sign(&mut tx, &row).await?;
-        team_rule::offer(&mut tx, &row).await?;
+        team_choice::sign(&mut tx, &row)?;
+        team_rule::offer(&mut tx, &row)?;
         self.finish(tx).await
     }
 
@@ -196,18 +194,16 @@ impl Client {
     pub async fn room_teams(&self, room: &RoomId) -> Result<RoomTeams, ClientError> {
         let mut reader = self.0.vault.read().await?;
         let db = reader.db()?;
-        let row = room::current(db, room).await?.ok_or(RoomFault::Unknown(*room))?;
-        let rooms = room::of_group(db, room).await?;
-        let listed = invite_links::listed(db)
-            .await?
-            .iter()
-            .any(|(link, _)| rooms.contains(&link.room) && !link.revoked);
+        let row = room::current(db, room)?.ok_or(RoomFault::Unknown(*room))?;
+        let rooms = room::of_group(db, room)?;
+        let listed =
+            invite_links::listed(db)?.iter().any(|(link, _)| rooms.contains(&link.room) && !link.revoked);
         let mut shown = RoomTeams { listed, ..RoomTeams::default() };
-        let Some(rule) = teams::rule(db, &row.chat).await? else { return Ok(shown) };
-        let full = (team_changes::free_leaves(db, &row).await? == 0)
+        let Some(rule) = teams::rule(db, &row.chat)? else { return Ok(shown) };
+        let full = (team_changes::free_leaves(db, &row)? == 0)
             .then(|| ("room-full", "the group is full, so nobody is added".to_owned()));
         for team in rule.teams.into_vec() {
-            let KnownTeam { list, problem } = teams::known(db, &teams::key(&team)).await?;
+            let KnownTeam { list, problem } = teams::known(db, &teams::key(&team))?;
             let (name, size) = list.map_or((team.name, None), |list| (list.team.name, Some(list.team.size)));
             let (code, problem) =
                 problem.map(|problem| describe(&problem, &team.domain)).or(full.clone()).unzip();
@@ -220,9 +216,9 @@ impl Client {
                 code: code.map(str::to_owned),
             });
         }
-        for account in team_leavers::all(db, &row).await?.into_keys() {
+        for account in team_leavers::all(db, &row)?.into_keys() {
             let own = (account == self.0.owner.account.id()).then(|| self.0.owner.alias.clone());
-            let alias = own.or(contacts::alias_and_standing(db, &account).await?.0);
+            let alias = own.or(contacts::alias_and_standing(db, &account)?.0);
             shown.leavers.push(PeerRef { alias, account });
         }
         Ok(shown)
@@ -247,11 +243,11 @@ impl Client {
     /// This account does not own the group, or the relay cannot be reached. The link ends even then.
     pub async fn unlist_room(&self, room: &RoomId) -> Result<(), ClientError> {
         let mut tx = ClientTx::begin(&self.0).await?;
-        let row = owned(&mut tx, room, "list it in the directory").await?;
-        let rooms = room::of_group(tx.vault.db()?, room).await?;
-        for (link, _) in invite_links::listed(tx.vault.db()?).await? {
+        let row = owned(&mut tx, room, "list it in the directory")?;
+        let rooms = room::of_group(tx.vault.db()?, room)?;
+        for (link, _) in invite_links::listed(tx.vault.db()?)? {
             if rooms.contains(&link.room) {
-                invite_links::revoke(tx.vault.db()?, link.id, tx.now).await?;
+                invite_links::revoke(tx.vault.db()?, link.id, tx.now)?;
             }
         }
         tx.commit().await?;
@@ -265,8 +261,7 @@ impl Client {
     /// # Errors
     /// The vault cannot be read.
     pub async fn colleagues_ask(&self) -> Result<bool, ClientError> {
-        Ok(records::find(self.0.vault.read().await?.db()?, records::ASK_COLLEAGUES)
-            .await?
+        Ok(records::find(self.0.vault.read().await?.db()?, records::ASK_COLLEAGUES)?
             .is_some_and(|record| record.value.is_some()))
     }
 
@@ -276,7 +271,7 @@ impl Client {
     /// The vault cannot be written.
     pub async fn set_colleagues_ask(&self, ask: bool) -> Result<(), ClientError> {
         let mut tx = self.0.vault.begin().await?;
-        records::set(tx.db()?, records::ASK_COLLEAGUES, ask.then(|| "true".to_owned()), clock::now()).await?;
+        records::set(tx.db()?, records::ASK_COLLEAGUES, ask.then(|| "true".to_owned()), clock::now())?;
         tx.commit().await?;
         self.share_changes();
         Ok(())
@@ -303,9 +298,9 @@ impl Client {
 }
 
 /// Returns a group that this account owns.
-async fn owned(tx: &mut ClientTx<'_>, room: &RoomId, doing: &'static str) -> Result<RoomRow, ClientError> {
-    let row = usable_room(tx, room).await?;
-    match context_and_role(tx, &row).await?.1 {
+fn owned(tx: &mut ClientTx<'_>, room: &RoomId, doing: &'static str) -> Result<RoomRow, ClientError> {
+    let row = usable_room(tx, room)?;
+    match context_and_role(tx, &row)?.1 {
         Role::Owner => Ok(row),
         role => Err(not_allowed(doing, Role::Owner, role)),
     }

@@ -245,7 +245,7 @@ async fn find(
     let (relay, pinned) = match vault {
         Some(vault) => {
             let relay = relay_for(vault, alias, relay_url).await?;
-            (relay, relays::pinned(vault.read().await?.db()?, &alias.domain).await?)
+            (relay, relays::pinned(vault.read().await?.db()?, &alias.domain)?)
         }
         None => (Relay::new(url(alias, relay_url)?)?, None),
     };
@@ -257,7 +257,7 @@ async fn find(
 /// Returns the client of the account's relay. An existing vault must be empty or contain this
 /// account's history.
 async fn relay_for(vault: &Vault, alias: &Alias, relay_url: Option<&str>) -> Result<Relay, ClientError> {
-    let owner = owner::load(vault.read().await?.db()?).await?;
+    let owner = owner::load(vault.read().await?.db()?)?;
     let known = match &owner {
         Some(owner) => {
             check_idle(owner, alias)?;
@@ -269,7 +269,7 @@ async fn relay_for(vault: &Vault, alias: &Alias, relay_url: Option<&str>) -> Res
 }
 
 async fn is_free(vault: &Vault, recovers: Option<&Alias>) -> Result<(), ClientError> {
-    let owner = owner::load(vault.read().await?.db()?).await?;
+    let owner = owner::load(vault.read().await?.db()?)?;
     match (owner, recovers) {
         (None, _) => Ok(()),
         (Some(_), None) => Err(HistoryError::HasVault.into()),

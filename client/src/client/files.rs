@@ -179,8 +179,8 @@ impl Client {
         drop(self.begin_message(to, &body.text).await?);
         let mut message = Box::pin(self.seal_message(files, body)).await?;
         let mut tx = self.begin_message(to, &message.body.text).await?;
-        self.store_blobs(&mut tx, &mut message).await?;
-        let local = store_or_hold(&mut tx, to, message.body.clone()).await?;
+        self.store_blobs(&mut tx, &mut message)?;
+        let local = store_or_hold(&mut tx, to, message.body.clone())?;
         Box::pin(self.finish_with_files(tx, &mut message, &[local])).await?;
         Ok(StoredFiles { local, notes: message.notes })
     }
@@ -209,8 +209,8 @@ impl Client {
         drop(self.begin_list_message(name, &body.text).await?);
         let mut message = Box::pin(self.seal_message(files, body)).await?;
         let (mut tx, people) = self.begin_list_message(name, &message.body.text).await?;
-        self.store_blobs(&mut tx, &mut message).await?;
-        let sent = store_for_each(&mut tx, people, &message.body).await?;
+        self.store_blobs(&mut tx, &mut message)?;
+        let sent = store_for_each(&mut tx, people, &message.body)?;
         Box::pin(self.finish_with_files(tx, &mut message, &queued(&sent))).await?;
         Ok(sent.iter().map(|sent| StoredFiles { local: sent.local, notes: message.notes.clone() }).collect())
     }
@@ -283,17 +283,13 @@ impl Client {
     }
 
     /// Stores the blobs of a message. A file that was sent before gets its earlier blob instead.
-    async fn store_blobs(
-        &self,
-        tx: &mut ClientTx<'_>,
-        message: &mut SealedMessage,
-    ) -> Result<(), ClientError> {
+    fn store_blobs(&self, tx: &mut ClientTx<'_>, message: &mut SealedMessage) -> Result<(), ClientError> {
         let now = clock::now();
         for (file, sealed) in message.body.details.files.iter_mut().zip(&message.files) {
-            let before = uploads::sent_before(tx.vault.db()?, &sealed.digest).await?;
+            let before = uploads::sent_before(tx.vault.db()?, &sealed.digest)?;
             let before = before.filter(|before| before.size == sealed.size && !file.once);
             let known = match &before {
-                Some(before) => blobs::find(tx.vault.db()?, &before.blob).await?,
+                Some(before) => blobs::find(tx.vault.db()?, &before.blob)?,
                 None => None,
             };
             let folder = self.0.vault.files();
@@ -301,7 +297,7 @@ impl Client {
             // The same content again needs no other upload.
             match before.filter(|_| known.as_ref().is_some_and(is_here)) {
                 Some(before) => (file.blob, file.secret) = (before.blob, before.secret),
-                None => blobs::put(tx.vault.db()?, &sealed.blob, true, now).await?,
+                None => blobs::put(tx.vault.db()?, &sealed.blob, true, now)?,
             }
         }
         Ok(())
@@ -317,7 +313,7 @@ impl Client {
         let SealedMessage { body, files, .. } = message;
         if let Some(local) = locals.last() {
             for (file, sealed) in body.details.files.iter().zip(files.iter()) {
-                uploads::remember(tx.vault.db()?, &sealed.digest, &file.blob, *local).await?;
+                uploads::remember(tx.vault.db()?, &sealed.digest, &file.blob, *local)?;
             }
         }
         self.finish_with_uploads(tx, body, locals).await?;

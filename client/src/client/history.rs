@@ -5,7 +5,9 @@ use std::io::BufReader;
 use std::path::Path;
 
 use posthouse_import::Utf8Reader;
+use posthouse_runtime::task::pause;
 use posthouse_spec::{AccountId, Alias, Millis, RoomId};
+use rusqlite::Connection;
 
 use super::Client;
 use crate::clock;
@@ -16,7 +18,6 @@ use crate::history::search::{DEFAULT_HITS, Found, MAX_HITS, MAX_LOOKED_AT, Searc
 use crate::history::{html, retention as keeping};
 use crate::model::message::{Conversation, Message, Page};
 use crate::vault::account::{import_parts, owner};
-use crate::vault::db::sql::SqliteConnection;
 use crate::vault::db::tables;
 use crate::vault::delivery::receipts;
 use crate::vault::messages::imported::{self, ForeignMessage};
@@ -78,11 +79,11 @@ impl Client {
     ) -> Result<Vec<Message>, ClientError> {
         let mut reader = self.0.vault.read().await?;
         let db = reader.db()?;
-        let (scope, known) = scope_of(db, of).await?;
-        let mut messages = pages::page_from(db, &scope, page, is_inclusive).await?;
-        receipts::count(db, &self.0.owner.account.id(), &mut messages).await?;
+        let (scope, known) = scope_of(db, of)?;
+        let mut messages = pages::page_from(db, &scope, page, is_inclusive)?;
+        receipts::count(db, &self.0.owner.account.id(), &mut messages)?;
         // Other pages may have messages, even if this one is empty.
-        let known = known || !messages.is_empty() || !pages::page(db, &scope, ONE).await?.is_empty();
+        let known = known || !messages.is_empty() || !pages::page(db, &scope, ONE)?.is_empty();
         if known { Ok(messages) } else { Err(unknown(of)) }
     }
 
@@ -92,8 +93,8 @@ impl Client {
     /// There is no such message, or the vault cannot be read.
     pub async fn thread(&self, local: u64) -> Result<Vec<Message>, ClientError> {
         let mut reader = self.0.vault.read().await?;
-        let mut messages = threads::of(reader.db()?, local).await?;
-        receipts::count(reader.db()?, &self.0.owner.account.id(), &mut messages).await?;
+        let mut messages = threads::of(reader.db()?, local)?;
+        receipts::count(reader.db()?, &self.0.owner.account.id(), &mut messages)?;
         if messages.is_empty() { Err(ClientError::UnknownMessage(local)) } else { Ok(messages) }
     }
 
@@ -104,9 +105,9 @@ impl Client {
     pub async fn first_since(&self, of: &Conversation, time: Millis) -> Result<Option<u64>, ClientError> {
         let mut reader = self.0.vault.read().await?;
         let db = reader.db()?;
-        let (scope, _) = scope_of(db, of).await?;
+        let (scope, _) = scope_of(db, of)?;
         let filter = Filter { since: Some(time), ..Filter::default() };
-        let found = pages::read(db, &scope, filter, Order::OldestFirst, 1).await?;
+        let found = pages::read(db, &scope, filter, Order::OldestFirst, 1)?;
         Ok(found.first().map(|message| message.local))
     }
 
@@ -122,8 +123,8 @@ impl Client {
         let scope = match &search.within {
             None => Scope::All,
             Some(of) => {
-                let (scope, known) = scope_of(db, of).await?;
-                if !known && pages::page(db, &scope, ONE).await?.is_empty() {
+                let (scope, known) = scope_of(db, of)?;
+                if !known && pages::page(db, &scope, ONE)?.is_empty() {
                     return Err(unknown(of));
                 }
                 scope
@@ -143,7 +144,8 @@ impl Client {
         let (mut found, mut looked_at) = (Found::default(), 0);
         loop {
             let page = if terms.are_indexed() { limit + 1 } else { u64::from(PAGE) };
-            let candidates = pages::read(db, &scope, filter, order, page).await?;
+            pause().await;
+            let candidates = pages::read(db, &scope, filter, order, page)?;
             let (count, mut last) = (candidates.len() as u64, None);
             for mut message in candidates {
                 if found.messages.len() as u64 == limit {
@@ -175,7 +177,7 @@ impl Client {
     /// Returns the number of rows in each table of the vault, for benchmarks.
     #[doc(hidden)]
     pub async fn table_sizes(&self) -> Result<Vec<(String, i64)>, ClientError> {
-        Ok(tables::sizes(self.0.vault.read().await?.db()?).await?)
+        Ok(tables::sizes(self.0.vault.read().await?.db()?)?)
     }
 
     /// Returns the retention time of a conversation in this vault, days. `None` if its messages are
@@ -186,8 +188,8 @@ impl Client {
     pub async fn retention(&self, of: &Conversation) -> Result<Option<u64>, ClientError> {
         let mut reader = self.0.vault.read().await?;
         let db = reader.db()?;
-        let key = conversation_key(db, of).await?;
-        Ok(retention::of(db, &key).await?)
+        let key = conversation_key(db, of)?;
+        Ok(retention::of(db, &key)?)
     }
 
     /// Sets the retention time of a conversation in this vault, days, and deletes older messages.
@@ -200,14 +202,14 @@ impl Client {
             return Err(HistoryError::BadRetention { days, limit: keeping::MAX_DAYS }.into());
         }
         let mut tx = self.0.vault.begin().await?;
-        let key = match conversation_key(tx.db()?, of).await {
+        let key = match conversation_key(tx.db()?, of) {
             Ok(key) => key,
             Err(error) => {
                 tx.commit().await?;
                 return Err(error);
             }
         };
-        retention::set(tx.db()?, &key, days).await?;
+        retention::set(tx.db()?, &key, days)?;
         tx.commit().await?;
         self.share_changes();
         keeping::delete_old(&self.0.vault).await
@@ -218,7 +220,7 @@ impl Client {
     /// # Errors
     /// The vault cannot be read.
     pub async fn disappearing_messages(&self) -> Result<u64, ClientError> {
-        Ok(expiry::count(self.0.vault.read().await?.db()?).await?)
+        Ok(expiry::count(self.0.vault.read().await?.db()?)?)
     }
 
     /// Writes all messages as JSON lines, in the order in which they were stored. Returns their
@@ -229,11 +231,11 @@ impl Client {
     pub async fn export(&self, out: &mut (dyn std::io::Write + Send)) -> Result<u64, ClientError> {
         let (mut after, mut count) = (0, 0);
         loop {
-            let page = message::behind(self.0.vault.read().await?.db()?, after, PAGE).await?;
+            let page = message::behind(self.0.vault.read().await?.db()?, after, PAGE)?;
             let Some(last) = page.last() else { break };
             after = last.local;
             for message in page {
-                let message = message::exported(self.0.vault.read().await?.db()?, message).await?;
+                let message = message::exported(self.0.vault.read().await?.db()?, message)?;
                 serde_json::to_writer(&mut *out, &message)
                     .map_err(|error| HistoryError::Export(error.into()))?;
                 out.write_all(b"\n").map_err(HistoryError::Export)?;
@@ -251,14 +253,13 @@ impl Client {
     pub async fn export_html(&self, out: &mut (dyn std::io::Write + Send)) -> Result<u64, ClientError> {
         let mut html =
             html::HtmlExport::begin(out, &self.0.owner.alias, clock::now()).map_err(HistoryError::Export)?;
-        let conversations = pages::conversations(self.0.vault.read().await?.db()?).await?;
+        let conversations = pages::conversations(self.0.vault.read().await?.db()?)?;
         for scope in conversations {
             html.conversation(&self.title(&scope).await?).map_err(HistoryError::Export)?;
             let mut filter = Filter::default();
             loop {
                 let mut reader = self.0.vault.read().await?;
-                let page =
-                    pages::read(reader.db()?, &scope, filter, Order::AsWritten, u64::from(PAGE)).await?;
+                let page = pages::read(reader.db()?, &scope, filter, Order::AsWritten, u64::from(PAGE))?;
                 drop(reader);
                 let Some(last) = page.last() else { break };
                 filter.after = Some(last.local);
@@ -266,7 +267,7 @@ impl Client {
                     let files = if message.files.is_empty() {
                         Vec::new()
                     } else {
-                        message::details(self.0.vault.read().await?.db()?, message.local).await?.files
+                        message::details(self.0.vault.read().await?.db()?, message.local)?.files
                     };
                     html.message(message, &files).map_err(HistoryError::Export)?;
                 }
@@ -280,13 +281,12 @@ impl Client {
         Ok(match scope {
             Scope::Peer(account) if *account == self.0.owner.account.id() => "Note to self".to_owned(),
             Scope::Peer(account) => {
-                let (alias, _) =
-                    contacts::alias_and_standing(self.0.vault.read().await?.db()?, account).await?;
+                let (alias, _) = contacts::alias_and_standing(self.0.vault.read().await?.db()?, account)?;
                 alias.map_or_else(|| account.to_string(), |alias| alias.to_string())
             }
             Scope::Alias(alias) | Scope::With { alias, .. } => alias.to_string(),
             Scope::Room(room) | Scope::Nobody(Some(room)) => {
-                let info = profiles::find(self.0.vault.read().await?.db()?, room).await?;
+                let info = profiles::find(self.0.vault.read().await?.db()?, room)?;
                 let name = info.map(|info| info.name).filter(|name| !name.is_empty());
                 name.unwrap_or_else(|| format!("Room {room}"))
             }
@@ -302,7 +302,7 @@ impl Client {
     /// The file cannot be read, it contains invalid lines, or the vault cannot be written.
     pub async fn import(&self, path: &Path, skip_bad: bool) -> Result<Imported, ClientError> {
         let owner = self.0.owner.account.id();
-        let mut peers = imports::peers(self.0.vault.read().await?.db()?).await?;
+        let mut peers = imports::peers(self.0.vault.read().await?.db()?)?;
         let mut done = Imported::default();
         // The first pass validates all lines. It also collects the peers of direct rooms from the
         // authors of their messages.
@@ -340,14 +340,15 @@ impl Client {
         let mut lines = Lines::new(open(path)?, &owner);
         let (mut tx, now) = (self.0.vault.begin().await?, clock::now());
         while let Some(line) = lines.next().map_err(unreadable(path))? {
+            pause().await;
             // The first pass has counted the invalid lines.
             let Ok(mut message) = line else { continue };
             if let Some(mut row) = ForeignMessage::of_export(&message) {
                 row.imported = now;
-                imported::revive(tx.db()?, &row.origin, now).await?;
-                match imported::store(tx.db()?, &self.0.owner, &row).await? {
+                imported::revive(tx.db()?, &row.origin, now)?;
+                match imported::store(tx.db()?, &self.0.owner, &row)? {
                     Some(stored) => {
-                        import_parts::queue(tx.db()?, stored.local).await?;
+                        import_parts::queue(tx.db()?, stored.local)?;
                         done.added += 1;
                     }
                     None => done.known += 1,
@@ -357,13 +358,13 @@ impl Client {
             // Imported messages count as read.
             let from_now = message.timer.map(|seconds| now.after(seconds.saturating_mul(1000)));
             message.expires = message.expires.or(from_now);
-            let peer = peer_of(tx.db()?, &message, &peers).await?;
-            if imports::is_there(tx.db()?, &message, peer.as_ref()).await? {
+            let peer = peer_of(tx.db()?, &message, &peers)?;
+            if imports::is_there(tx.db()?, &message, peer.as_ref())? {
                 done.known += 1;
             } else if message.expires.is_some_and(|expires| expires <= now) {
                 done.expired += 1;
             } else {
-                imports::insert(tx.db()?, &message, peer.as_ref(), &owner).await?;
+                imports::insert(tx.db()?, &message, peer.as_ref(), &owner)?;
                 done.added += 1;
             }
         }
@@ -403,42 +404,37 @@ fn unreadable(path: &Path) -> impl Fn(std::io::Error) -> HistoryError {
 
 /// Returns the scope of a conversation, and whether the vault knows the conversation even without
 /// messages.
-async fn scope_of(db: &mut SqliteConnection, of: &Conversation) -> Result<(Scope, bool), VaultError> {
+fn scope_of(db: &Connection, of: &Conversation) -> Result<(Scope, bool), VaultError> {
     Ok(match of {
-        Conversation::Room(room) => {
-            (Scope::Room(room::chat_id(db, room).await?), room::by_id(db, room).await?.is_some())
-        }
+        Conversation::Room(room) => (Scope::Room(room::chat_id(db, room)?), room::by_id(db, room)?.is_some()),
         Conversation::With(alias) => {
-            let peer = account_of(db, alias).await?;
-            (pages::with(db, alias, peer).await?, peer.is_some())
+            let peer = account_of(db, alias)?;
+            (pages::with(db, alias, peer)?, peer.is_some())
         }
     })
 }
 
 /// Returns the key of a conversation's settings. All direct rooms with a person are one
 /// conversation.
-pub(super) async fn conversation_key(
-    db: &mut SqliteConnection,
-    of: &Conversation,
-) -> Result<ConversationId, ClientError> {
+pub(super) fn conversation_key(db: &Connection, of: &Conversation) -> Result<ConversationId, ClientError> {
     let found = match of {
-        Conversation::Room(room) => room::by_id(db, room).await?.map(|row| row.conversation()),
-        Conversation::With(alias) => account_of(db, alias).await?.map(ConversationId::Peer),
+        Conversation::Room(room) => room::by_id(db, room)?.map(|row| row.conversation()),
+        Conversation::With(alias) => account_of(db, alias)?.map(ConversationId::Peer),
     };
     found.ok_or_else(|| unknown(of))
 }
 
 /// Returns the account of a known person, or this account for its own alias.
-async fn account_of(db: &mut SqliteConnection, alias: &Alias) -> Result<Option<AccountId>, VaultError> {
-    match contacts::named(db, alias).await? {
+fn account_of(db: &Connection, alias: &Alias) -> Result<Option<AccountId>, VaultError> {
+    match contacts::named(db, alias)? {
         Some((account, _)) => Ok(Some(account)),
-        None => owner::account_of(db, alias).await,
+        None => owner::account_of(db, alias),
     }
 }
 
 /// Returns the peer's account of an imported message.
-async fn peer_of(
-    db: &mut SqliteConnection,
+fn peer_of(
+    db: &Connection,
     message: &Message,
     peers: &std::collections::HashMap<RoomId, AccountId>,
 ) -> Result<Option<AccountId>, VaultError> {
@@ -449,5 +445,5 @@ async fn peer_of(
     if let Some(peer) = message.room.and_then(|room| peers.get(&room)) {
         return Ok(Some(*peer));
     }
-    Ok(contacts::by_alias(db, alias).await?.map(|contact| contact.account.id()))
+    Ok(contacts::by_alias(db, alias)?.map(|contact| contact.account.id()))
 }

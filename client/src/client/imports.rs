@@ -6,6 +6,7 @@ use std::path::Path;
 use futures::future::BoxFuture;
 use posthouse_import::ChatKind;
 use posthouse_spec::RoomId;
+use rusqlite::Connection;
 use tokio::sync::watch;
 
 use super::history::conversation_key;
@@ -18,7 +19,6 @@ use crate::model::import::{ImportOutcome, ImportPreview, ImportProgress, PastImp
 use crate::model::message::Conversation;
 use crate::text::folding::folded_name;
 use crate::vault::account::{import_parts, records};
-use crate::vault::db::sql::SqliteConnection;
 use crate::vault::messages::imported::{self, Place};
 use crate::vault::messages::notes;
 use crate::vault::messages::retention::{self, ConversationId};
@@ -44,8 +44,8 @@ impl Client {
                 preview.chats.iter_mut().zip(export.rooms(&self.0.owner.account.id()))
             {
                 let mut reader = self.0.vault.read().await?;
-                chat.into = self.continued_by(reader.db()?, &room).await?;
-                chat.is_here = room::by_id(reader.db()?, &room).await?.is_some();
+                chat.into = self.continued_by(reader.db()?, &room)?;
+                chat.is_here = room::by_id(reader.db()?, &room)?.is_some();
                 chat.proposed = match export.summary.chats[&number].chat.kind {
                     _ if chat.is_here => None,
                     Some(ChatKind::Notes) => Some(self.0.owner.alias.to_string()),
@@ -96,8 +96,8 @@ impl Client {
                         Conversation::With(alias) => alias.to_string(),
                     };
                     chosen.push((room, key.clone()));
-                    let within = conversation_key(tx.db()?, into).await?;
-                    if let Some(days) = retention::of(tx.db()?, &within).await? {
+                    let within = conversation_key(tx.db()?, into)?;
+                    if let Some(days) = retention::of(tx.db()?, &within)? {
                         return Err(refusal(
                             &export.name,
                             format!(
@@ -105,9 +105,9 @@ impl Client {
                             ),
                         ));
                     }
-                    self.place(tx.db()?, into).await?
+                    self.place(tx.db()?, into)?
                 } else {
-                    choices::clear(tx.db()?, &room, now).await?;
+                    choices::clear(tx.db()?, &room, now)?;
                     // Without the program, the name would be confused with that of a contact.
                     let name = export.summary.chats[&number]
                         .chat
@@ -134,7 +134,7 @@ impl Client {
     /// # Errors
     /// The vault cannot be read.
     pub async fn imports(&self) -> Result<Vec<PastImport>, ClientError> {
-        Ok(imported::list(self.0.vault.read().await?.db()?).await?)
+        Ok(imported::list(self.0.vault.read().await?.db()?)?)
     }
 
     /// Deletes the messages and files that an import has added, on all devices of the account. If this is interrupted, a sync
@@ -144,40 +144,34 @@ impl Client {
     /// The vault cannot be written.
     pub async fn remove_import(&self, import: &str) -> Result<(), ClientError> {
         let (mut tx, now) = (self.0.vault.begin().await?, clock::now());
-        records::clear(tx.db()?, &imported::record(import), now).await?;
-        import_parts::withdraw(tx.db()?, import, now).await?;
+        records::clear(tx.db()?, &imported::record(import), now)?;
+        import_parts::withdraw(tx.db()?, import, now)?;
         tx.commit().await?;
         self.share_changes();
         self.0.signals.files.notify_waiters();
         run::remove_pending(&self.0).await
     }
 
-    async fn place(&self, db: &mut SqliteConnection, of: &Conversation) -> Result<Place, ClientError> {
-        let (room, peer, alias) = match conversation_key(db, of).await? {
+    fn place(&self, db: &Connection, of: &Conversation) -> Result<Place, ClientError> {
+        let (room, peer, alias) = match conversation_key(db, of)? {
             ConversationId::Room(room) => (Some(room), None, None),
             ConversationId::Peer(own) if own == self.0.owner.account.id() => {
                 (Some(notes::room_id(&own)), Some(own), None)
             }
-            ConversationId::Peer(peer) => {
-                (None, Some(peer), contacts::alias_and_standing(db, &peer).await?.0)
-            }
+            ConversationId::Peer(peer) => (None, Some(peer), contacts::alias_and_standing(db, &peer)?.0),
         };
         Ok(Place { room, peer, alias, name: None })
     }
 
     /// Returns the key of the chat that an earlier import has chosen, unless its messages are gone.
-    async fn continued_by(
-        &self,
-        db: &mut SqliteConnection,
-        chat: &RoomId,
-    ) -> Result<Option<String>, ClientError> {
-        let key = choices::latest(db, chat).await?;
+    fn continued_by(&self, db: &Connection, chat: &RoomId) -> Result<Option<String>, ClientError> {
+        let key = choices::latest(db, chat)?;
         let Some(of) = key.as_ref().and_then(|key| key.parse().ok()) else { return Ok(None) };
-        let place = match self.place(db, &of).await {
+        let place = match self.place(db, &of) {
             Err(ClientError::UnknownConversation(_)) => return Ok(None),
             place => place?,
         };
-        Ok(if imported::any_in(db, &place.id()).await? {
+        Ok(if imported::any_in(db, &place.id())? {
             place.alias.map(|alias| alias.to_string()).or(key)
         } else {
             None
@@ -191,7 +185,7 @@ impl Client {
             .await?
             .into_iter()
             .filter_map(|person| Some((person.shown?.name, person.alias?.to_string())));
-        let rooms = room::list(self.0.vault.read().await?.db()?).await?;
+        let rooms = room::list(self.0.vault.read().await?.db()?)?;
         let groups = rooms
             .into_iter()
             .filter(|it| it.row.is_group() && !it.row.is_over())

@@ -42,12 +42,12 @@ impl Client {
         listed: bool,
     ) -> Result<RoomLink, ClientError> {
         let mut tx = ClientTx::begin(&self.0).await?;
-        let row = usable_room(&mut tx, room).await?;
-        let (context, role) = context_and_role(&mut tx, &row).await?;
+        let row = usable_room(&mut tx, room)?;
+        let (context, role) = context_and_role(&mut tx, &row)?;
         if role < context.policy.add {
             return Err(not_allowed("add people", context.policy.add, role));
         }
-        let links = invite_links::all(tx.vault.db()?).await?;
+        let links = invite_links::all(tx.vault.db()?)?;
         if links.iter().filter(|link| !link.revoked).count() >= MAX_LINKS {
             return Err(LinkFault::TooMany.into());
         }
@@ -66,7 +66,7 @@ impl Client {
             is_doubted: false,
             head: Some(self.0.owner.account.now().head()),
         };
-        link.id = shared_links::create(&mut tx, &link, listed).await?;
+        link.id = shared_links::create(&mut tx, &link, listed)?;
         tx.commit().await?;
         self.share_changes();
         Ok(shown(&self.0.owner, &link, room))
@@ -78,8 +78,7 @@ impl Client {
     /// The vault cannot be read.
     pub async fn links(&self, room: &RoomId) -> Result<Vec<RoomLink>, ClientError> {
         let mut reader = self.0.vault.read().await?;
-        let (links, rooms) =
-            (invite_links::all(reader.db()?).await?, room::of_group(reader.db()?, room).await?);
+        let (links, rooms) = (invite_links::all(reader.db()?)?, room::of_group(reader.db()?, room)?);
         let here = links.iter().filter(|link| rooms.contains(&link.room) && !link.revoked);
         Ok(here.map(|link| shown(&self.0.owner, link, room)).collect())
     }
@@ -95,7 +94,7 @@ impl Client {
         let found = self.links(room).await?.into_iter().find(meant);
         let found = found.ok_or_else(|| LinkFault::Unknown(named.to_owned()))?;
         let mut tx = self.0.vault.begin().await?;
-        invite_links::revoke(tx.db()?, found.id, clock::now()).await?;
+        invite_links::revoke(tx.db()?, found.id, clock::now())?;
         tx.commit().await?;
         self.share_changes();
         Ok(RoomLink { revoked: true, ..found })
@@ -108,11 +107,11 @@ impl Client {
     /// The vault cannot be read.
     pub async fn applicants(&self, room: &RoomId) -> Result<Vec<Applicant>, ClientError> {
         let mut tx = ClientTx::begin(&self.0).await?;
-        let room = &room::current_id(tx.vault.db()?, room).await?;
+        let room = &room::current_id(tx.vault.db()?, room)?;
         let mut shown = Vec::new();
-        for applicant in applicants::in_state(tx.vault.db()?, ApplicantState::Asking).await? {
+        for applicant in applicants::in_state(tx.vault.db()?, ApplicantState::Asking)? {
             if applicant.room == *room {
-                shown.push(link_applicants::shown(&mut tx, &applicant).await?);
+                shown.push(link_applicants::shown(&mut tx, &applicant)?);
             }
         }
         tx.commit().await?;
@@ -126,13 +125,13 @@ impl Client {
     /// the vault cannot be written.
     pub async fn admit(&self, room: &RoomId, alias: &Alias) -> Result<ChangeStatus, ClientError> {
         let mut tx = ClientTx::begin(&self.0).await?;
-        let row = usable_room(&mut tx, room).await?;
-        let (context, role) = context_and_role(&mut tx, &row).await?;
+        let row = usable_room(&mut tx, room)?;
+        let (context, role) = context_and_role(&mut tx, &row)?;
         if role < context.policy.add {
             return Err(not_allowed("add people", context.policy.add, role));
         }
-        let applicant = asking(&mut tx, room, alias).await?;
-        let id = link_applicants::let_in(&mut tx, applicant).await?;
+        let applicant = asking(&mut tx, room, alias)?;
+        let id = link_applicants::let_in(&mut tx, applicant)?;
         self.finish(tx).await?;
         let change = RoomChange::Add { alias: alias.clone() };
         Ok(ChangeStatus { id, room: *room, change, state: ChangeState::Waiting, reason: None })
@@ -145,9 +144,9 @@ impl Client {
     /// The person has not asked, or the vault cannot be written.
     pub async fn refuse(&self, room: &RoomId, alias: &Alias) -> Result<Applicant, ClientError> {
         let mut tx = ClientTx::begin(&self.0).await?;
-        let applicant = asking(&mut tx, room, alias).await?;
-        let shown = link_applicants::shown(&mut tx, &applicant).await?;
-        link_applicants::reject(&mut tx, applicant, JoinOutcome::Refused).await?;
+        let applicant = asking(&mut tx, room, alias)?;
+        let shown = link_applicants::shown(&mut tx, &applicant)?;
+        link_applicants::reject(&mut tx, applicant, JoinOutcome::Refused)?;
         self.finish(tx).await?;
         Ok(shown)
     }
@@ -166,10 +165,10 @@ impl Client {
             return Err(LinkFault::OwnLink.into());
         }
         let mut tx = ClientTx::begin(&self.0).await?;
-        if let Some(room) = leads_to(&mut tx, &link).await? {
+        if let Some(room) = leads_to(&mut tx, &link)? {
             return Err(LinkFault::Member(room).into());
         }
-        let before = joins::find(tx.vault.db()?, &link.key).await?;
+        let before = joins::find(tx.vault.db()?, &link.key)?;
         if let Some(before) = before.filter(|before| !before.state.is_over() && before.maker == link.maker) {
             self.finish(tx).await?;
             return Ok(before.shown());
@@ -186,22 +185,19 @@ impl Client {
             reason: None,
             room: None,
         };
-        joins::put(tx.vault.db()?, &join).await?;
+        joins::put(tx.vault.db()?, &join)?;
         self.finish(tx).await?;
         Ok(join.shown())
     }
 }
 
 /// Returns the room of a link if this account is a member.
-async fn leads_to(tx: &mut ClientTx<'_>, link: &InviteLink) -> Result<Option<RoomId>, ClientError> {
-    let Some(maker) = contacts::by_alias(tx.vault.db()?, &link.maker).await? else { return Ok(None) };
+fn leads_to(tx: &mut ClientTx<'_>, link: &InviteLink) -> Result<Option<RoomId>, ClientError> {
+    let Some(maker) = contacts::by_alias(tx.vault.db()?, &link.maker)? else { return Ok(None) };
     let maker = maker.account.id();
-    let rooms = room::list(tx.vault.db()?).await?;
+    let rooms = room::list(tx.vault.db()?)?;
     for group in rooms.iter().map(|listed| &listed.row).filter(|room| room.is_in_use()).collect::<Vec<_>>() {
-        if room::of_group(tx.vault.db()?, &group.room)
-            .await?
-            .iter()
-            .any(|room| link_tag(&maker, room) == link.tag)
+        if room::of_group(tx.vault.db()?, &group.room)?.iter().any(|room| link_tag(&maker, room) == link.tag)
         {
             return Ok(Some(group.room));
         }
@@ -209,9 +205,9 @@ async fn leads_to(tx: &mut ClientTx<'_>, link: &InviteLink) -> Result<Option<Roo
     Ok(None)
 }
 
-async fn asking(tx: &mut ClientTx<'_>, room: &RoomId, alias: &Alias) -> Result<ApplicantRow, ClientError> {
-    let room = &room::current_id(tx.vault.db()?, room).await?;
-    let asking = applicants::in_state(tx.vault.db()?, ApplicantState::Asking).await?;
+fn asking(tx: &mut ClientTx<'_>, room: &RoomId, alias: &Alias) -> Result<ApplicantRow, ClientError> {
+    let room = &room::current_id(tx.vault.db()?, room)?;
+    let asking = applicants::in_state(tx.vault.db()?, ApplicantState::Asking)?;
     let found = asking.into_iter().find(|applicant| applicant.room == *room && applicant.alias == *alias);
     Ok(found.ok_or_else(|| LinkFault::NoApplicant(alias.clone()))?)
 }

@@ -19,7 +19,7 @@ impl Client {
     /// # Errors
     /// The vault cannot be read.
     pub async fn makes_link_previews(&self) -> Result<bool, ClientError> {
-        let record = records::find(self.0.vault.read().await?.db()?, SETTING).await?;
+        let record = records::find(self.0.vault.read().await?.db()?, SETTING)?;
         Ok(record.is_some_and(|record| record.value.is_some()))
     }
 

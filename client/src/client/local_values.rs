@@ -10,7 +10,7 @@ impl Client {
     /// # Errors
     /// The vault cannot be read.
     pub async fn local_value(&self, name: &str) -> Result<Option<String>, ClientError> {
-        Ok(local_values::find(self.0.vault.read().await?.db()?, name).await?)
+        Ok(local_values::find(self.0.vault.read().await?.db()?, name)?)
     }
 
     /// Stores a value, encrypted like the rest of the vault. It reaches neither other devices nor backups. An empty value
@@ -20,7 +20,7 @@ impl Client {
     /// The vault cannot be written.
     pub async fn set_local_value(&self, name: &str, value: &str) -> Result<(), ClientError> {
         let mut tx = self.0.vault.begin().await?;
-        local_values::put(tx.db()?, name, value).await?;
+        local_values::put(tx.db()?, name, value)?;
         Ok(tx.commit().await?)
     }
 }

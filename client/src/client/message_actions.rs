@@ -48,7 +48,7 @@ impl Client {
         let mut tx = self.begin_at(&to).await?;
         let content = MimiContent::reaction(rand::random(), id, with).map_err(unwritable)?;
         let action = OwnAction { text: Some(with.to_owned()), ..OwnAction::of(ActionKind::Reaction, id) };
-        let queued = apply_and_queue(&mut tx, &message, &to, &content, action).await?;
+        let queued = apply_and_queue(&mut tx, &message, &to, &content, action)?;
         self.finish(tx).await?;
         Ok(queued)
     }
@@ -62,11 +62,11 @@ impl Client {
         let (message, id, to) = self.sent_message(local).await?;
         let mut tx = self.begin_at(&to).await?;
         let mut queued = Vec::new();
-        for reaction in actions::own_reactions(tx.vault.db()?, &id).await? {
+        for reaction in actions::own_reactions(tx.vault.db()?, &id)? {
             if with.is_none() || with == reaction.text.as_deref() {
                 let content = MimiContent::deletion(rand::random(), reaction.id);
                 let action = OwnAction::of(ActionKind::Deletion, reaction.id);
-                queued.push(apply_and_queue(&mut tx, &message, &to, &content, action).await?);
+                queued.push(apply_and_queue(&mut tx, &message, &to, &content, action)?);
             }
         }
         if queued.is_empty() {
@@ -115,7 +115,7 @@ impl Client {
 
     /// Returns this account's votes in a poll. Two devices may have cast one each.
     async fn own_votes(&self, poll: &MessageId) -> Result<BTreeSet<String>, ClientError> {
-        let reactions = actions::own_reactions(self.0.vault.read().await?.db()?, poll).await?;
+        let reactions = actions::own_reactions(self.0.vault.read().await?.db()?, poll)?;
         let texts = reactions.into_iter().filter_map(|reaction| reaction.text);
         Ok(texts.filter(|text| text.parse::<u64>().is_ok()).collect())
     }
@@ -143,17 +143,17 @@ impl Client {
         let to = self.recipient_of(&message).await?;
         let mut tx = self.begin_at(&to).await?;
         if let To::Room(room) = &to {
-            check_writes(&mut tx, room).await?;
+            check_writes(&mut tx, room)?;
         }
-        let mentions = mentions(&mut tx, &to, text).await?;
-        if outbox::is_unsealed(tx.vault.db()?, local).await? {
-            outgoing::rewrite(tx.vault.db()?, local, text, &mentions).await?;
+        let mentions = mentions(&mut tx, &to, text)?;
+        if outbox::is_unsealed(tx.vault.db()?, local)? {
+            outgoing::rewrite(tx.vault.db()?, local, text, &mentions)?;
             self.finish(tx).await?;
             return Ok(local);
         }
         let id = message.shared_id()?;
         let within = conversation(&message)?;
-        let stands = actions::target(tx.vault.db()?, &within, &id).await?;
+        let stands = actions::target(tx.vault.db()?, &within, &id)?;
         let revision = stands.map_or(0, |target| target.revision.0) + 1;
         let mentions = (!mentions.is_empty()).then_some(mentions);
         let extras = Extras { revision: Some(revision), mentions, ..Extras::default() };
@@ -162,7 +162,7 @@ impl Client {
         let content = MimiContent { replaces: Some(id), in_reply_to, ..content };
         let action =
             OwnAction { text: Some(text.to_owned()), revision, ..OwnAction::of(ActionKind::Edit, id) };
-        let queued = apply_and_queue(&mut tx, &message, &to, &content, action).await?;
+        let queued = apply_and_queue(&mut tx, &message, &to, &content, action)?;
         self.finish(tx).await?;
         Ok(queued)
     }
@@ -191,8 +191,8 @@ impl Client {
         let mut tx = self.begin_at(&to).await?;
         let moderates = match &to {
             To::Room(room) => {
-                let row = usable_room(&mut tx, room).await?;
-                context_and_role(&mut tx, &row).await?.1 >= Role::Admin
+                let row = usable_room(&mut tx, room)?;
+                context_and_role(&mut tx, &row)?.1 >= Role::Admin
             }
             To::Person(_) => false,
         };
@@ -201,7 +201,7 @@ impl Client {
         }
         let content = MimiContent::deletion(rand::random(), id);
         let action = OwnAction { moderates, ..OwnAction::of(ActionKind::Deletion, id) };
-        let queued = apply_and_queue(&mut tx, &message, &to, &content, action).await?;
+        let queued = apply_and_queue(&mut tx, &message, &to, &content, action)?;
         self.finish(tx).await?;
         delete_unused(&self.0.vault).await?;
         self.0.signals.files.notify_waiters();
@@ -221,9 +221,9 @@ impl Client {
             return delete_unused(&self.0.vault).await;
         }
         let mut tx = self.0.vault.begin().await?;
-        actions::hide(tx.db()?, local).await?;
+        actions::hide(tx.db()?, local)?;
         if let Some(id) = message.id {
-            records::set(tx.db()?, &format!("hidden/{id}"), Some("true".to_owned()), clock::now()).await?;
+            records::set(tx.db()?, &format!("hidden/{id}"), Some("true".to_owned()), clock::now())?;
         }
         tx.commit().await?;
         self.share_changes();
@@ -233,9 +233,9 @@ impl Client {
     /// Deletes a queued message that was never encrypted. Returns false for any other message.
     async fn withdraw(&self, local: u64) -> Result<bool, ClientError> {
         let mut tx = self.0.vault.begin().await?;
-        let unsealed = outbox::is_unsealed(tx.db()?, local).await?;
+        let unsealed = outbox::is_unsealed(tx.db()?, local)?;
         if unsealed {
-            outbox::withdraw(tx.db()?, local).await?;
+            outbox::withdraw(tx.db()?, local)?;
         }
         tx.commit().await?;
         // Its files need not be uploaded any more.
@@ -259,8 +259,8 @@ impl Client {
         self.0.enrolled()?;
         let mut tx = ClientTx::begin(&self.0).await?;
         match to {
-            To::Person(alias) => check_person(&mut tx, alias).await?,
-            To::Room(room) => drop(usable_room(&mut tx, room).await?),
+            To::Person(alias) => check_person(&mut tx, alias)?,
+            To::Room(room) => drop(usable_room(&mut tx, room)?),
         }
         Ok(tx)
     }
@@ -282,7 +282,7 @@ impl OwnAction {
 }
 
 /// Applies the action locally, and queues the notification for the others.
-async fn apply_and_queue(
+fn apply_and_queue(
     tx: &mut ClientTx<'_>,
     message: &Message,
     to: &To,
@@ -294,7 +294,7 @@ async fn apply_and_queue(
     let room = match &within {
         ConversationId::Room(room) => Some(*room),
         ConversationId::Peer(peer) if *peer == own => Some(notes::room_id(&own)),
-        ConversationId::Peer(peer) => room::direct(tx.vault.db()?, peer).await?.map(|row| row.room),
+        ConversationId::Peer(peer) => room::direct(tx.vault.db()?, peer)?.map(|row| row.room),
     };
     let content = content.to_cbor();
     // If the room does not exist yet, the id is corrected when the notification is encrypted.
@@ -308,12 +308,12 @@ async fn apply_and_queue(
         content: &content,
         quiet: false,
     };
-    let queued = outgoing::insert_mark(tx.vault.db()?, &mark, now).await?;
-    outbox::intend_to(tx.vault.db()?, queued, to).await?;
+    let queued = outgoing::insert_mark(tx.vault.db()?, &mark, now)?;
+    outbox::intend_to(tx.vault.db()?, queued, to)?;
     let OwnAction { kind, target, text, revision, moderates } = action;
     let (account, own, mentioned, sent) = (own, true, false, now);
     let mark = ActionRow { id, kind, target, account, own, revision, text, mentioned, moderates, sent };
-    do_own(tx, &within, &mark).await?;
+    do_own(tx, &within, &mark)?;
     Ok(queued)
 }
 

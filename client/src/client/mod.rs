@@ -44,6 +44,7 @@ use posthouse_spec::client::Refusal;
 use posthouse_spec::registration_link::RegistrationLink;
 use posthouse_spec::slot::SlotKind;
 use posthouse_spec::{Alias, Millis, RoomId};
+use rusqlite::Connection;
 use tokio::sync::mpsc;
 use zeroize::Zeroizing;
 
@@ -65,7 +66,6 @@ use crate::rooms::moving::open_moves::waiting_reason;
 use crate::vault::Vault;
 use crate::vault::account::owner::Owner;
 use crate::vault::account::{enrolments, owner, records};
-use crate::vault::db::sql::SqliteConnection;
 use crate::vault::delivery::{receipts, slot_state};
 use crate::vault::messages::{expiry, message};
 use crate::vault::rooms::room;
@@ -206,7 +206,7 @@ impl Client {
     /// # Errors
     /// The vault cannot be read.
     pub async fn is_recovery_code_unseen(&self) -> Result<bool, ClientError> {
-        Ok(owner::has_recovery(self.0.vault.read().await?.db()?).await?)
+        Ok(owner::has_recovery(self.0.vault.read().await?.db()?)?)
     }
 
     /// Erases the recovery code from the vault. Call it after the user has seen the code.
@@ -215,7 +215,7 @@ impl Client {
     /// The vault cannot be written.
     pub async fn recovery_code_shown(&self) -> Result<(), ClientError> {
         let mut tx = self.0.vault.begin().await?;
-        owner::erase_recovery(tx.db()?).await?;
+        owner::erase_recovery(tx.db()?)?;
         Ok(tx.commit().await?)
     }
 
@@ -242,7 +242,7 @@ impl Client {
         let vault = Vault::open(profile, &unlock).await?;
         let (owner, begun) = {
             let mut reader = vault.read().await?;
-            (owner::load(reader.db()?).await?, enrolments::begun(reader.db()?).await?)
+            (owner::load(reader.db()?)?, enrolments::begun(reader.db()?)?)
         };
         let fault = match owner {
             Some(owner) if owner.registered.is_some() => {
@@ -321,8 +321,8 @@ impl Client {
     pub async fn message(&self, local: u64) -> Result<Message, ClientError> {
         let mut reader = self.0.vault.read().await?;
         let mut message =
-            message::by_local(reader.db()?, local).await?.ok_or(ClientError::UnknownMessage(local))?;
-        receipts::count(reader.db()?, &self.0.owner.account.id(), std::slice::from_mut(&mut message)).await?;
+            message::by_local(reader.db()?, local)?.ok_or(ClientError::UnknownMessage(local))?;
+        receipts::count(reader.db()?, &self.0.owner.account.id(), std::slice::from_mut(&mut message))?;
         Ok(message)
     }
 
@@ -342,9 +342,9 @@ impl Client {
     /// ```
     pub async fn rooms(&self) -> Result<Vec<RoomSummary>, ClientError> {
         let mut reader = self.0.vault.read().await?;
-        let listed = room::list(reader.db()?).await?;
+        let listed = room::list(reader.db()?)?;
         let last: Vec<u64> = listed.iter().filter_map(|room| room.last).collect();
-        let last = message::by_locals(reader.db()?, &last).await?;
+        let last = message::by_locals(reader.db()?, &last)?;
         let mut last: HashMap<u64, Message> =
             last.into_iter().map(|message| (message.local, message)).collect();
         let mut summaries = Vec::new();
@@ -362,9 +362,9 @@ impl Client {
     /// There is no such room, or the vault cannot be read.
     pub async fn room(&self, room: &RoomId) -> Result<RoomSummary, ClientError> {
         let mut reader = self.0.vault.read().await?;
-        let listed = room::listed(reader.db()?, room).await?.ok_or(RoomFault::Unknown(*room))?;
+        let listed = room::listed(reader.db()?, room)?.ok_or(RoomFault::Unknown(*room))?;
         let last = match listed.last {
-            Some(local) => message::by_local(reader.db()?, local).await?,
+            Some(local) => message::by_local(reader.db()?, local)?,
             None => None,
         };
         summary(reader.db()?, listed, last).await
@@ -388,7 +388,7 @@ impl Client {
     /// # }
     /// ```
     pub async fn inbox(&self) -> Result<Vec<Unread>, ClientError> {
-        let unread = message::unread(self.0.vault.read().await?.db()?).await?;
+        let unread = message::unread(self.0.vault.read().await?.db()?)?;
         let mut conversations: Vec<Unread> = Vec::new();
         for message in unread {
             let same = conversations.iter_mut().find(|unread| {
@@ -415,26 +415,26 @@ impl Client {
         let mut going = false;
         let mut until: BTreeMap<String, Millis> = BTreeMap::new();
         for local in locals {
-            if let Some(read) = message::mark_read(tx.db()?, *local).await? {
-                slot_state::want(tx.db()?, &read.room, SlotKind::Receipts).await?;
+            if let Some(read) = message::mark_read(tx.db()?, *local)? {
+                slot_state::want(tx.db()?, &read.room, SlotKind::Receipts)?;
                 let until = until.entry(read.conversation).or_default();
                 *until = read.sent.max(*until);
             }
-            let Some(started) = expiry::start(tx.db()?, *local, clock::now()).await? else { continue };
+            let Some(started) = expiry::start(tx.db()?, *local, clock::now())? else { continue };
             going = true;
             if let Some(id) = started.id.filter(|_| self.0.owner.account.now().devices().len() > 1) {
                 let expires = self.0.signals.correct_time(started.expires).0.to_string();
-                records::set(tx.db()?, &records::expiry(&id), Some(expires), clock::now()).await?;
+                records::set(tx.db()?, &records::expiry(&id), Some(expires), clock::now())?;
             }
         }
         for (conversation, until) in until {
             // Other devices mark everything up to this time as read. So it must not include an
             // unread message.
-            let unread = message::first_unread(tx.db()?, &conversation).await?;
+            let unread = message::first_unread(tx.db()?, &conversation)?;
             let until = unread.map_or(until, |unread| until.min(Millis(unread.0.saturating_sub(1))));
-            records::raise(tx.db()?, &format!("read/{conversation}"), until.0, clock::now()).await?;
+            records::raise(tx.db()?, &format!("read/{conversation}"), until.0, clock::now())?;
         }
-        slot_state::set_active(tx.db()?, rounded(clock::now())).await?;
+        slot_state::set_active(tx.db()?, rounded(clock::now()))?;
         tx.commit().await?;
         self.0.signals.connection.notify_one();
         self.share_changes();
@@ -493,14 +493,14 @@ impl Client {
 }
 
 async fn summary(
-    db: &mut SqliteConnection,
+    db: &mut Connection,
     listed: ListedRoom,
     last: Option<Message>,
 ) -> Result<RoomSummary, ClientError> {
     let mut row = listed.row;
     let is_awaited = listed.awaited && row.state == RoomState::Broken;
     if is_awaited && row.is_group() {
-        row.reason = Some(waiting_reason(db, &row.room).await?);
+        row.reason = Some(waiting_reason(db, &row.room)?);
     }
     Ok(RoomSummary {
         room: row.room,

@@ -43,10 +43,10 @@ impl Client {
     pub async fn plan_move(&self) -> Result<MovePlan, ClientError> {
         let relay_answers = move_account::chain_at_relay(&self.0).await.is_some();
         let mut reader = self.0.vault.read().await?;
-        let rooms = room::open_chats(reader.db()?).await?;
+        let rooms = room::open_chats(reader.db()?)?;
         let groups = rooms.iter().filter(|room| room.is_group()).count() as u64;
         let links =
-            invite_links::listed(reader.db()?).await?.iter().filter(|(link, _)| !link.revoked).count() as u64;
+            invite_links::listed(reader.db()?)?.iter().filter(|(link, _)| !link.revoked).count() as u64;
         let devices = self.0.owner.account.now().devices().len() as u64;
         Ok(MovePlan {
             relay_answers,
@@ -112,9 +112,8 @@ impl Client {
     pub async fn waiting_chats(&self) -> Result<Vec<WaitingChat>, ClientError> {
         let mut reader = self.0.vault.read().await?;
         let mut waiting = Vec::new();
-        for entry in displaced_chats::all(reader.db()?).await? {
-            if let Some(listed) = room::listed(reader.db()?, &entry.room)
-                .await?
+        for entry in displaced_chats::all(reader.db()?)? {
+            if let Some(listed) = room::listed(reader.db()?, &entry.room)?
                 .filter(|listed| listed.row.state == RoomState::Broken)
             {
                 let name = listed.name.filter(|_| listed.row.is_group());
@@ -131,7 +130,7 @@ impl Client {
     /// The vault cannot be read.
     pub async fn move_backlog(&self) -> Result<u64, ClientError> {
         const MINUTE_MS: u64 = 60_000;
-        Ok(displaced_chats::untried(self.0.vault.read().await?.db()?, clock::now().after(MINUTE_MS)).await?)
+        Ok(displaced_chats::untried(self.0.vault.read().await?.db()?, clock::now().after(MINUTE_MS))?)
     }
 
     /// Returns the warnings about relays and lists of devices, oldest first.
@@ -139,7 +138,7 @@ impl Client {
     /// # Errors
     /// The vault cannot be read.
     pub async fn warnings(&self) -> Result<Vec<ChatNotice>, ClientError> {
-        Ok(account_news::warnings(self.0.vault.read().await?.db()?).await?)
+        Ok(account_news::warnings(self.0.vault.read().await?.db()?)?)
     }
 
     /// Returns the public chain of a person's account. With it and their 24 words they can move, if they have lost both their
@@ -148,7 +147,7 @@ impl Client {
     /// # Errors
     /// The person is unknown, or the vault cannot be read.
     pub async fn export_account(&self, alias: &Alias) -> Result<Vec<u8>, ClientError> {
-        let contact = contacts::by_alias(self.0.vault.read().await?.db()?, alias).await?;
+        let contact = contacts::by_alias(self.0.vault.read().await?.db()?, alias)?;
         Ok(owner::chain_of(&contact.ok_or_else(|| ClientError::UnknownPerson(alias.clone()))?.account)?
             .to_cbor())
     }

@@ -151,7 +151,7 @@ impl Client {
     ) -> Result<QueuedMessage, ClientError> {
         let recipient = To::from(to);
         if let Some(key) = &message.key
-            && let Some(local) = send_keys::find(self.0.vault.read().await?.db()?, key).await?
+            && let Some(local) = send_keys::find(self.0.vault.read().await?.db()?, key)?
         {
             return Ok(QueuedMessage { local, notes: Vec::new() });
         }

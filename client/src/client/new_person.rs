@@ -54,7 +54,7 @@ impl Client {
 }
 
 async fn begun(vault: &Vault) -> Result<Owner, ClientError> {
-    let found = owner::load(vault.read().await?.db()?).await?;
+    let found = owner::load(vault.read().await?.db()?)?;
     found.ok_or_else(|| DeviceFault::NothingBegun.into())
 }
 

@@ -46,7 +46,7 @@ impl Client {
             }
         };
         let Some(small) = small else { return Ok(None) };
-        let large = large_pictures::find(self.0.vault.read().await?.db()?, owner).await?;
+        let large = large_pictures::find(self.0.vault.read().await?.db()?, owner)?;
         let (bytes, reduced) = match large {
             None => (small.0, false),
             Some(large) => {

@@ -1,6 +1,7 @@
 //! Receipts, typing notifications, last seen, and the privacy settings for them.
 
 use posthouse_spec::{AccountId, Alias, RoomId};
+use rusqlite::Connection;
 
 use super::Client;
 use super::history::conversation_key;
@@ -11,7 +12,6 @@ use crate::model::presence::{MessageReceipts, Presence, Privacy, PrivacyChange};
 use crate::model::room_summary::RoomState;
 use crate::rooms::inbound::slots::{is_now, rounded};
 use crate::vault::account::privacy;
-use crate::vault::db::sql::SqliteConnection;
 use crate::vault::delivery::{receipts, slot_state};
 use crate::vault::messages::message;
 use crate::vault::messages::retention::ConversationId;
@@ -26,19 +26,18 @@ impl Client {
     pub async fn receipts(&self, local: u64) -> Result<MessageReceipts, ClientError> {
         let mut reader = self.0.vault.read().await?;
         let db = reader.db()?;
-        let message = message::by_local(db, local).await?.ok_or(ClientError::UnknownMessage(local))?;
+        let message = message::by_local(db, local)?.ok_or(ClientError::UnknownMessage(local))?;
         if message.direction != Direction::Out {
             return Err(ClientError::NotOwnMessage(local));
         }
         let room = match &message.room {
-            Some(room) => room::by_id(db, room).await?,
+            Some(room) => room::by_id(db, room)?,
             None => None,
         };
         let (mut exchanged, mut people) = (false, Vec::new());
         if let Some(room) = room {
-            exchanged = receipts::are_exchanged(db, &room).await?;
-            let recipients =
-                receipts::recipients(db, &self.0.owner.account.id(), &room.room, local..=local).await?;
+            exchanged = receipts::are_exchanged(db, &room)?;
+            let recipients = receipts::recipients(db, &self.0.owner.account.id(), &room.room, local..=local)?;
             people = recipients.iter().filter_map(|person| person.shown(&message)).collect();
         }
         let (id, room, state) = (message.id, message.room, message.state);
@@ -55,9 +54,9 @@ impl Client {
     pub async fn typing(&self, of: &Conversation, typing: bool) -> Result<bool, ClientError> {
         self.0.enrolled()?;
         let mut tx = self.0.vault.begin().await?;
-        let room = typing_room(tx.db()?, of).await;
+        let room = typing_room(tx.db()?, of);
         if let Ok(Some(_)) = &room {
-            slot_state::set_active(tx.db()?, rounded(clock::now())).await?;
+            slot_state::set_active(tx.db()?, rounded(clock::now()))?;
         }
         tx.commit().await?;
         let Some(room) = room? else { return Ok(false) };
@@ -75,20 +74,20 @@ impl Client {
         let db = reader.db()?;
         let people: Vec<(AccountId, Option<Alias>)> = match of {
             Some(alias) => {
-                let contact = contacts::by_alias(db, alias).await?;
+                let contact = contacts::by_alias(db, alias)?;
                 let contact = contact.ok_or_else(|| ClientError::UnknownPerson(alias.clone()))?;
                 vec![(contact.account.id(), Some(alias.clone()))]
             }
-            None => last_seen::contacts(db).await?,
+            None => last_seen::contacts(db)?,
         };
         let now = clock::now();
         let mut shown = Vec::with_capacity(people.len());
         for (account, alias) in people {
-            let allowed = privacy::find(db, Some(&ConversationId::Peer(account))).await?.last_seen;
+            let allowed = privacy::find(db, Some(&ConversationId::Peer(account)))?.last_seen;
             let last_seen = match allowed {
                 // A message is also evidence of presence.
-                true => match last_seen::of(db, &account).await? {
-                    None => last_seen::last_written(db, &account).await?.map(rounded),
+                true => match last_seen::of(db, &account)? {
+                    None => last_seen::last_written(db, &account)?.map(rounded),
                     told => told,
                 },
                 false => None,
@@ -107,10 +106,10 @@ impl Client {
         let mut reader = self.0.vault.read().await?;
         let db = reader.db()?;
         let key = match of {
-            Some(of) => Some(conversation_key(db, of).await?),
+            Some(of) => Some(conversation_key(db, of)?),
             None => None,
         };
-        Ok(privacy::find(db, key.as_ref()).await?)
+        Ok(privacy::find(db, key.as_ref())?)
     }
 
     /// Changes the privacy settings of a conversation, or the general ones. The next sync sends the
@@ -126,7 +125,7 @@ impl Client {
         let mut tx = self.0.vault.begin().await?;
         let key = match of {
             None => None,
-            Some(of) => match conversation_key(tx.db()?, of).await {
+            Some(of) => match conversation_key(tx.db()?, of) {
                 Ok(key) => Some(key),
                 Err(error) => {
                     tx.commit().await?;
@@ -134,9 +133,9 @@ impl Client {
                 }
             },
         };
-        privacy::set(tx.db()?, key.as_ref(), change).await?;
-        slot_state::want_all(tx.db()?).await?;
-        let holds = privacy::find(tx.db()?, key.as_ref()).await?;
+        privacy::set(tx.db()?, key.as_ref(), change)?;
+        slot_state::want_all(tx.db()?)?;
+        let holds = privacy::find(tx.db()?, key.as_ref())?;
         tx.commit().await?;
         self.share_changes();
         self.0.signals.connection.notify_one();
@@ -145,14 +144,14 @@ impl Client {
 }
 
 /// Returns the room for a typing notification, if the settings permit one.
-async fn typing_room(db: &mut SqliteConnection, of: &Conversation) -> Result<Option<RoomId>, ClientError> {
-    let key = conversation_key(db, of).await?;
+fn typing_room(db: &Connection, of: &Conversation) -> Result<Option<RoomId>, ClientError> {
+    let key = conversation_key(db, of)?;
     let row = match (&key, of) {
-        (ConversationId::Peer(peer), Conversation::With(_)) => room::direct(db, peer).await?,
+        (ConversationId::Peer(peer), Conversation::With(_)) => room::direct(db, peer)?,
         (ConversationId::Room(room), _) | (ConversationId::Peer(_), Conversation::Room(room)) => {
-            room::current(db, room).await?
+            room::current(db, room)?
         }
     };
-    let allowed = privacy::find(db, Some(&key)).await?.typing;
+    let allowed = privacy::find(db, Some(&key))?.typing;
     Ok(row.filter(|row| allowed && row.state == RoomState::Active).map(|row| row.room))
 }

@@ -6,6 +6,7 @@ use posthouse_spec::cbor::Cbor as _;
 use posthouse_spec::content::{MimiContent, Readmission, Unread};
 use posthouse_spec::room::Role;
 use posthouse_spec::{AccountId, RoomId};
+use rusqlite::Connection;
 
 use super::Client;
 use super::rooms::{context_and_role, not_allowed, usable_room};
@@ -25,7 +26,6 @@ use crate::rooms::moving::{
 };
 use crate::rooms::repair::lost_hub::{self, HubState};
 use crate::rooms::teams::team_rule;
-use crate::vault::db::sql::SqliteConnection;
 use crate::vault::people::requests::Answer;
 use crate::vault::people::{contacts, requests, suspensions};
 use crate::vault::rooms::facts::Subject;
@@ -45,11 +45,10 @@ impl Client {
         self.0.enrolled()?;
         Box::pin(self.refresh_gone_owners(room)).await?;
         let mut reader = self.0.vault.read().await?;
-        let row = group(reader.db()?, room).await?;
-        let role = owners::decided_context(reader.db()?, &row.room)
-            .await?
+        let row = group(reader.db()?, room)?;
+        let role = owners::decided_context(reader.db()?, &row.room)?
             .map(|context| context.role(&self.0.owner.account.id()));
-        let takes_over = takes_over(reader.db()?, &row, &self.0.owner.account.id()).await?;
+        let takes_over = takes_over(reader.db()?, &row, &self.0.owner.account.id())?;
         drop(reader);
         if let Some(relay) = Box::pin(suspended_moves::own_suspension(&self.0, &row.room)).await? {
             let why = format!(
@@ -64,7 +63,7 @@ impl Client {
             ));
         }
         let mut tx = ClientTx::begin(&self.0).await?;
-        let row = group(tx.vault.db()?, room).await?;
+        let row = group(tx.vault.db()?, room)?;
         if row.is_over() {
             return Err(
                 RoomFault::Over { state: row.state.name(), reason: row.reason.unwrap_or_default() }.into()
@@ -72,8 +71,7 @@ impl Client {
         }
         // A repetition after an interruption founds no second room.
         if row.state != RoomState::Founding {
-            successor::found(&mut tx, &row, if takes_over { Purpose::TakeOver } else { Purpose::Continue })
-                .await?;
+            successor::found(&mut tx, &row, if takes_over { Purpose::TakeOver } else { Purpose::Continue })?;
         }
         self.finish(tx).await
     }
@@ -82,12 +80,12 @@ impl Client {
     async fn hub_works(&self, row: &RoomRow) -> Result<bool, ClientError> {
         let mut reader = self.0.vault.read().await?;
         let db = reader.db()?;
-        if roster_checks::is_intact(db, row).await? {
+        if roster_checks::is_intact(db, row)? {
             drop(reader);
             return Ok(lost_hub::probe(&self.0, &row.room).await? == HubState::Works);
         }
         // After a move of the account, its new relay does not know the room, and so cannot ask the hub about it.
-        let (own, homes) = (&self.0.owner, team_rule::homes(db, row).await?);
+        let (own, homes) = (&self.0.owner, team_rule::homes(db, row)?);
         let has_moved = homes.get(&own.account.id()).is_some_and(|home| *home != own.alias.domain);
         drop(reader);
         let at_hub =
@@ -98,19 +96,17 @@ impl Client {
     /// Fetches the records of suspended owners again before their group is taken over. Nothing tells a device that a suspension has ended.
     async fn refresh_gone_owners(&self, room: &RoomId) -> Result<(), ClientError> {
         let mut reader = self.0.vault.read().await?;
-        let row = group(reader.db()?, room).await?;
-        if !takes_over(reader.db()?, &row, &self.0.owner.account.id()).await? {
+        let row = group(reader.db()?, room)?;
+        if !takes_over(reader.db()?, &row, &self.0.owner.account.id())? {
             return Ok(());
         }
         let mut suspended = Vec::new();
-        for member in members::list(reader.db()?, &row.room)
-            .await?
+        for member in members::list(reader.db()?, &row.room)?
             .into_iter()
             .filter(|member| member.row.role == Role::Owner)
         {
             suspended.extend(
-                suspensions::relay(reader.db()?, &member.row.account)
-                    .await?
+                suspensions::relay(reader.db()?, &member.row.account)?
                     .map(|relay| (member.row.account, relay)),
             );
         }
@@ -134,14 +130,14 @@ impl Client {
     pub async fn follow_room(&self, room: &RoomId, by: Option<&AccountId>) -> Result<(), ClientError> {
         let doing = "follow the group";
         let mut tx = ClientTx::begin(&self.0).await?;
-        let row = group(tx.vault.db()?, room).await?;
-        let mut offers = requests::offers(tx.vault.db()?, &row.room).await?;
+        let row = group(tx.vault.db()?, room)?;
+        let mut offers = requests::offers(tx.vault.db()?, &row.room)?;
         offers.retain(|(request, _)| by.is_none_or(|by| *by == request.account));
         if offers.is_empty() {
-            offers = open_moves::declined(tx.vault.db()?, &row.room).await?;
+            offers = open_moves::declined(tx.vault.db()?, &row.room)?;
             offers.retain(|(request, _)| by == Some(&request.account));
             for (request, _) in &offers {
-                refused_offers::reopen(&mut tx, request).await?;
+                refused_offers::reopen(&mut tx, request)?;
             }
         }
         if offers.windows(2).any(|pair| pair[0].0.account != pair[1].0.account) {
@@ -151,30 +147,28 @@ impl Client {
             ));
         }
         for (request, _) in &offers {
-            let succession = match offers::judge(&mut tx, request, &BTreeSet::new()).await? {
+            let succession = match offers::judge(&mut tx, request, &BTreeSet::new())? {
                 Verdict::Ask(succession, _)
                 | Verdict::ByLeaver(succession, _)
                 | Verdict::Follow(succession) => succession,
                 Verdict::Later => return Err(failed(doing, &"this device is still catching up: try again")),
                 // The commits by which the members have entered were dropped, so a member has to invite this device again.
                 Verdict::Outsiders(_) if request.answer == Answer::Blocked => {
-                    requests::remove(tx.vault.db()?, &request.room).await?;
-                    tx.compare_rooms_soon().await?;
+                    requests::remove(tx.vault.db()?, &request.room)?;
+                    tx.compare_rooms_soon()?;
                     continue;
                 }
                 _ => return Err(failed(doing, &"the offer is from somebody who is no longer a member")),
             };
-            offers::follow(&mut tx, request, &succession).await?;
-            requests::set_consented(tx.vault.db()?, &request.room).await?;
+            offers::follow(&mut tx, request, &succession)?;
+            requests::set_consented(tx.vault.db()?, &request.room)?;
         }
         if !offers.is_empty() {
             return self.finish(tx).await;
         }
-        let mut returned = memberships::violated(tx.vault.db()?, &row.chat, &row.room).await?;
+        let mut returned = memberships::violated(tx.vault.db()?, &row.chat, &row.room)?;
         returned.retain(|removal| removal.is_back);
-        if returned.is_empty()
-            && by.is_none()
-            && !open_moves::declined(tx.vault.db()?, &row.room).await?.is_empty()
+        if returned.is_empty() && by.is_none() && !open_moves::declined(tx.vault.db()?, &row.room)?.is_empty()
         {
             return Err(failed(
                 doing,
@@ -185,13 +179,13 @@ impl Client {
         if returned.is_empty() && row.room == row.chat || by.is_some() {
             return Err(failed(doing, &"there is no such offer to move it"));
         }
-        if row.state == RoomState::Active && owners::is_orphaned(tx.vault.db()?, &row).await? {
+        if row.state == RoomState::Active && owners::is_orphaned(tx.vault.db()?, &row)? {
             // The owners would hear nothing in this room.
-            successor::found(&mut tx, &row, Purpose::Continue).await?;
+            successor::found(&mut tx, &row, Purpose::Continue)?;
             return self.finish(tx).await;
         }
         for removal in returned {
-            memberships::forget(tx.vault.db()?, &row.chat, Some(&removal.membership.account)).await?;
+            memberships::forget(tx.vault.db()?, &row.chat, Some(&removal.membership.account))?;
         }
         self.finish(tx).await
     }
@@ -202,26 +196,24 @@ impl Client {
     /// There is no such group, nothing to decline, or the vault cannot be written.
     pub async fn decline_room_move(&self, room: &RoomId) -> Result<(), ClientError> {
         let mut tx = ClientTx::begin(&self.0).await?;
-        let row = group(tx.vault.db()?, room).await?;
-        let offers = requests::offers(tx.vault.db()?, &row.room).await?;
+        let row = group(tx.vault.db()?, room)?;
+        let offers = requests::offers(tx.vault.db()?, &row.room)?;
         for (request, _) in &offers {
-            offers::tell_unfollowed(&mut tx, &row, request.room).await?;
-            refused_offers::decline(&mut tx, &request.room).await?;
+            offers::tell_unfollowed(&mut tx, &row, request.room)?;
+            refused_offers::decline(&mut tx, &request.room)?;
         }
         if offers.is_empty() {
-            let (taken, followed) = takeover(tx.vault.db()?, row.room)
-                .await?
+            let (taken, followed) = takeover(tx.vault.db()?, row.room)?
                 .ok_or_else(|| failed("decline a move of the group", &"nobody has offered one"))?;
             successors::put(
                 tx.vault.db()?,
                 &taken,
                 &Succession { abandoned: true, ..followed },
                 Some(tx.now),
-            )
-            .await?;
-            switch::relink(&mut tx, &row.room).await?;
-            let current = group(tx.vault.db()?, room).await?;
-            offers::tell_unfollowed(&mut tx, &current, row.room).await?;
+            )?;
+            switch::relink(&mut tx, &row.room)?;
+            let current = group(tx.vault.db()?, room)?;
+            offers::tell_unfollowed(&mut tx, &current, row.room)?;
         }
         self.finish(tx).await
     }
@@ -233,31 +225,31 @@ impl Client {
     pub async fn room_moves(&self, room: &RoomId) -> Result<RoomMoves, ClientError> {
         let mut reader = self.0.vault.read().await?;
         let db = reader.db()?;
-        let row = room::current(db, room).await?.ok_or(RoomFault::Unknown(*room))?;
+        let row = room::current(db, room)?.ok_or(RoomFault::Unknown(*room))?;
         let mut moves =
-            RoomMoves { admin_readmits: moved_members::needs_admin(db, &row).await?, ..RoomMoves::default() };
+            RoomMoves { admin_readmits: moved_members::needs_admin(db, &row)?, ..RoomMoves::default() };
         moves.current_room = (row.room != row.chat).then_some(row.room);
         moves.takes_over = row.is_group()
             && !row.is_over()
-            && takes_over(db, &row, &self.0.owner.account.id()).await?
-            && !is_owner_returning(db, &row.room).await?;
-        for (request, hub) in requests::offers(db, &row.room).await? {
-            let offer = SuccessorOffer { by: peer(db, request.account).await?, hub };
+            && takes_over(db, &row, &self.0.owner.account.id())?
+            && !is_owner_returning(db, &row.room)?;
+        for (request, hub) in requests::offers(db, &row.room)? {
+            let offer = SuccessorOffer { by: peer(db, request.account)?, hub };
             // One answer applies to all offers of a person.
             if !moves.offers.contains(&offer) {
                 moves.offers.push(offer);
             }
         }
-        for (request, hub) in open_moves::declined(db, &row.room).await? {
-            moves.declined.push(SuccessorOffer { by: peer(db, request.account).await?, hub });
+        for (request, hub) in open_moves::declined(db, &row.room)? {
+            moves.declined.push(SuccessorOffer { by: peer(db, request.account)?, hub });
         }
-        for removal in memberships::violated(db, &row.chat, &row.room).await? {
+        for removal in memberships::violated(db, &row.chat, &row.room)? {
             if removal.is_back {
-                moves.returned.push(peer(db, removal.membership.account).await?);
+                moves.returned.push(peer(db, removal.membership.account)?);
             }
         }
-        for account in movers::held(db, &row.room).await? {
-            moves.movers.push(peer(db, account).await?);
+        for account in movers::held(db, &row.room)? {
+            moves.movers.push(peer(db, account)?);
         }
         Ok(moves)
     }
@@ -268,16 +260,16 @@ impl Client {
     /// There is no such group, it is closed, the role does not permit the change, or the vault cannot be written.
     pub async fn set_admin_readmits(&self, room: &RoomId, by_admin: bool) -> Result<(), ClientError> {
         let mut tx = ClientTx::begin(&self.0).await?;
-        let row = usable_room(&mut tx, room).await?;
-        let (context, role) = context_and_role(&mut tx, &row).await?;
+        let row = usable_room(&mut tx, room)?;
+        let (context, role) = context_and_role(&mut tx, &row)?;
         let least = context.policy.change.max(Role::Admin);
         if role < least {
             return Err(not_allowed("change the permissions", least, role));
         }
-        let before = facts::find(tx.vault.db()?, &row.conversation(), &Subject::Readmission).await?;
+        let before = facts::find(tx.vault.db()?, &row.conversation(), &Subject::Readmission)?;
         let version = tx.time().0.max(before.map_or(0, |before| before.version + 1));
         let rule = Readmission { version, by_admin };
-        moved_members::take_rule(&mut tx, &row, self.0.owner.account.id(), &rule).await?;
+        moved_members::take_rule(&mut tx, &row, self.0.owner.account.id(), &rule)?;
         let content =
             MimiContent::unread(rand::random(), &Unread { readmission: Some(rule), ..Unread::default() })
                 .to_cbor();
@@ -287,21 +279,17 @@ impl Client {
             Some(&Subject::Readmission),
             version,
             &content,
-        )
-        .await?;
-        tx.queue_control(&row.room, &content).await?;
+        )?;
+        tx.queue_control(&row.room, &content)?;
         self.finish(tx).await
     }
 }
 
 /// Returns the successor by which the founder of a room has become an owner, if only they have moved the group since.
-async fn takeover(
-    db: &mut SqliteConnection,
-    room: RoomId,
-) -> Result<Option<(RoomId, Succession)>, VaultError> {
+fn takeover(db: &Connection, room: RoomId) -> Result<Option<(RoomId, Succession)>, VaultError> {
     let mut founder = None;
-    for room in [vec![room], successors::followed_from(db, &room).await?].concat() {
-        match successors::find(db, &room).await? {
+    for room in [vec![room], successors::followed_from(db, &room)?].concat() {
+        match successors::find(db, &room)? {
             Some(step) if *founder.get_or_insert(step.founder) != step.founder => break,
             Some(step) if step.role < Role::Owner => return Ok(Some((room, step))),
             _ => {}
@@ -310,26 +298,26 @@ async fn takeover(
     Ok(None)
 }
 
-async fn group(db: &mut SqliteConnection, room: &RoomId) -> Result<RoomRow, ClientError> {
-    Ok(room::current(db, room).await?.filter(RoomRow::is_group).ok_or(RoomFault::Unknown(*room))?)
+fn group(db: &Connection, room: &RoomId) -> Result<RoomRow, ClientError> {
+    Ok(room::current(db, room)?.filter(RoomRow::is_group).ok_or(RoomFault::Unknown(*room))?)
 }
 
-async fn peer(db: &mut SqliteConnection, account: AccountId) -> Result<PeerRef, VaultError> {
-    Ok(PeerRef { alias: contacts::alias_and_standing(db, &account).await?.0, account })
+fn peer(db: &Connection, account: AccountId) -> Result<PeerRef, VaultError> {
+    Ok(PeerRef { alias: contacts::alias_and_standing(db, &account)?.0, account })
 }
 
 /// Checks whether a move of a group would make this account its only owner.
-async fn takes_over(db: &mut SqliteConnection, room: &RoomRow, own: &AccountId) -> Result<bool, ClientError> {
-    let role = owners::decided_context(db, &room.room).await?.map(|context| context.role(own));
-    Ok(role < Some(Role::Owner) && owners::are_gone(db, room).await?)
+fn takes_over(db: &Connection, room: &RoomRow, own: &AccountId) -> Result<bool, ClientError> {
+    let role = owners::decided_context(db, &room.room)?.map(|context| context.role(own));
+    Ok(role < Some(Role::Owner) && owners::are_gone(db, room)?)
 }
 
 /// Checks whether the user has readmitted an owner who is not in the room yet.
-async fn is_owner_returning(db: &mut SqliteConnection, room: &RoomId) -> Result<bool, VaultError> {
-    let Some(context) = owners::decided_context(db, room).await? else { return Ok(false) };
+fn is_owner_returning(db: &Connection, room: &RoomId) -> Result<bool, VaultError> {
+    let Some(context) = owners::decided_context(db, room)? else { return Ok(false) };
     for owner in context.owners.iter() {
-        let approved = movers::find(db, room, owner).await?.approved;
-        if approved.is_some() && approved != members::find(db, room, owner).await?.map(|member| member.home) {
+        let approved = movers::find(db, room, owner)?.approved;
+        if approved.is_some() && approved != members::find(db, room, owner)?.map(|member| member.home) {
             return Ok(true);
         }
     }

@@ -70,12 +70,12 @@ impl Client {
     pub async fn create_room(&self, wanted: &NewRoom) -> Result<CreatedRoom, ClientError> {
         let mut tx = ClientTx::begin(&self.0).await?;
         for alias in &wanted.members {
-            check_newcomer(&mut tx, &RoomChange::Add { alias: alias.clone() }).await?;
+            check_newcomer(&mut tx, &RoomChange::Add { alias: alias.clone() })?;
         }
-        let (room, invited) = create::create(&mut tx, wanted).await?;
+        let (room, invited) = create::create(&mut tx, wanted)?;
         let mut noted = Vec::new();
         for change in invited {
-            noted.extend(changes::by_id(tx.vault.db()?, change).await?.map(|row| row.shown()));
+            noted.extend(changes::by_id(tx.vault.db()?, change)?.map(|row| row.shown()));
         }
         self.finish(tx).await?;
         Ok(CreatedRoom { room, changes: noted })
@@ -89,21 +89,21 @@ impl Client {
     /// a member, or the vault cannot be written.
     pub async fn change_room(&self, room: &RoomId, change: &RoomChange) -> Result<ChangeStatus, ClientError> {
         let mut tx = ClientTx::begin(&self.0).await?;
-        let row = usable_room(&mut tx, room).await?;
-        check_change(&mut tx, &row, change).await?;
+        let row = usable_room(&mut tx, room)?;
+        check_change(&mut tx, &row, change)?;
         let account = match change.about() {
             Some(Who::Account(account)) => Some(account),
             Some(Who::Alias(alias)) if alias == self.0.owner.alias => Some(self.0.owner.account.id()),
             // A pass that has begun would find the change without its account, and refuse it.
             Some(member) if !matches!(change, RoomChange::Add { .. }) => {
-                contacts::account_of(tx.vault.db()?, &member).await?
+                contacts::account_of(tx.vault.db()?, &member)?
             }
             _ => None,
         };
         let now = tx.now;
-        let id = changes::insert(tx.vault.db()?, &row.room, change, account.as_ref(), now).await?;
-        changes::set_decided(tx.vault.db()?, id).await?;
-        if !membership::apply::decide_without_commit(&mut tx, &row, id).await? {
+        let id = changes::insert(tx.vault.db()?, &row.room, change, account.as_ref(), now)?;
+        changes::set_decided(tx.vault.db()?, id)?;
+        if !membership::apply::decide_without_commit(&mut tx, &row, id)? {
             return Err(failed("remove them", &plan::in_words(PolicyRule::MayNotRemove)));
         }
         self.finish(tx).await?;
@@ -117,8 +117,8 @@ impl Client {
     /// There is no such room, or the vault cannot be read.
     pub async fn changes(&self, room: &RoomId) -> Result<Vec<ChangeStatus>, ClientError> {
         let mut reader = self.0.vault.read().await?;
-        let row = room::current(reader.db()?, room).await?.ok_or(RoomFault::Unknown(*room))?;
-        let rows = changes::of_room(reader.db()?, &row.room).await?;
+        let row = room::current(reader.db()?, room)?.ok_or(RoomFault::Unknown(*room))?;
+        let rows = changes::of_room(reader.db()?, &row.room)?;
         Ok(rows.iter().map(ChangeRow::shown).collect())
     }
 
@@ -129,8 +129,8 @@ impl Client {
     /// The vault cannot be read.
     pub async fn is_queued(&self, room: &RoomId) -> Result<bool, ClientError> {
         let mut reader = self.0.vault.read().await?;
-        let room = &room::current_id(reader.db()?, room).await?;
-        Ok(outbox::has_control(reader.db()?, room).await? || !cards::all(reader.db()?).await?.is_empty())
+        let room = &room::current_id(reader.db()?, room)?;
+        Ok(outbox::has_control(reader.db()?, room)? || !cards::all(reader.db()?)?.is_empty())
     }
 
     /// Returns the members of a room, owners first.
@@ -139,15 +139,15 @@ impl Client {
     /// There is no such room, or the vault cannot be read.
     pub async fn members(&self, room: &RoomId) -> Result<Vec<RoomMember>, ClientError> {
         let mut reader = self.0.vault.read().await?;
-        let row = room::current(reader.db()?, room).await?.ok_or(RoomFault::Unknown(*room))?;
-        let mut listed = members::select(reader.db()?, &row.room, Some(&row.chat)).await?;
-        let context = contexts::newest(reader.db()?, &row.room).await?;
+        let row = room::current(reader.db()?, room)?.ok_or(RoomFault::Unknown(*room))?;
+        let mut listed = members::select(reader.db()?, &row.room, Some(&row.chat))?;
+        let context = contexts::newest(reader.db()?, &row.room)?;
         drop(reader);
         if listed.is_empty() && matches!(row.state, RoomState::Founding | RoomState::Active) {
             // The room was joined by a version that did not store members.
             let mut tx = ClientTx::begin(&self.0).await?;
-            after_commit::record(&mut tx, room).await?;
-            listed = members::list(tx.vault.db()?, room).await?;
+            after_commit::record(&mut tx, room)?;
+            listed = members::list(tx.vault.db()?, room)?;
             self.finish(tx).await?;
         }
         let owner = &self.0.owner;
@@ -188,8 +188,8 @@ impl Client {
     /// There is no such room, or the vault cannot be read.
     pub async fn room_profile(&self, room: &RoomId) -> Result<RoomProfile, ClientError> {
         let mut reader = self.0.vault.read().await?;
-        let chat = room::by_id(reader.db()?, room).await?.ok_or(RoomFault::Unknown(*room))?.chat;
-        let row = profiles::find(reader.db()?, &chat).await?;
+        let chat = room::by_id(reader.db()?, room)?.ok_or(RoomFault::Unknown(*room))?.chat;
+        let row = profiles::find(reader.db()?, &chat)?;
         Ok(row.map_or_else(RoomProfile::default, |row| RoomProfile {
             name: row.name,
             description: row.description,
@@ -209,13 +209,13 @@ impl Client {
     ) -> Result<RoomProfile, ClientError> {
         let new_picture = self.new_picture(&change.picture).await?;
         let mut tx = ClientTx::begin(&self.0).await?;
-        let row = usable_room(&mut tx, room).await?;
-        let (context, role) = context_and_role(&mut tx, &row).await?;
+        let row = usable_room(&mut tx, room)?;
+        let (context, role) = context_and_role(&mut tx, &row)?;
         if !profile::may_change(&context, role) {
             return Err(not_allowed("change its name, description or picture", context.policy.change, role));
         }
         let room = &row.chat;
-        let before = profiles::find(tx.vault.db()?, room).await?;
+        let before = profiles::find(tx.vault.db()?, room)?;
         let (name, description, picture) =
             before.map(|row| (row.name, row.description, row.picture)).unwrap_or_default();
         let name = change.name.clone().unwrap_or(name);
@@ -225,10 +225,10 @@ impl Client {
         } else {
             let (small, large) = new_picture.map_or((None, None), |new| (Some(new.small), new.large));
             let owner = PictureOwner::Room(*room);
-            tx.files |= large_pictures::replace(tx.vault.db()?, owner, large.as_ref(), true).await?;
+            tx.files |= large_pictures::replace(tx.vault.db()?, owner, large.as_ref(), true)?;
             small
         };
-        profile::change(&mut tx, room, &name, &description, picture.as_deref(), true).await?;
+        profile::change(&mut tx, room, &name, &description, picture.as_deref(), true)?;
         self.finish(tx).await?;
         Ok(RoomProfile { name, description, picture: picture.map(Base64) })
     }
@@ -241,33 +241,32 @@ impl Client {
     /// written.
     pub async fn leave(&self, room: &RoomId) -> Result<(), ClientError> {
         let mut tx = ClientTx::begin(&self.0).await?;
-        let mut row = usable_room(&mut tx, room).await?;
+        let mut row = usable_room(&mut tx, room)?;
         // The announcement to leave must be signed for the current epoch.
         if row.state == RoomState::Broken {
             return Err(closed(row));
         }
         let own = self.0.owner.account.id();
-        let others: Vec<Role> = members::list(tx.vault.db()?, &row.room)
-            .await?
+        let others: Vec<Role> = members::list(tx.vault.db()?, &row.room)?
             .into_iter()
             .filter(|member| member.row.account != own)
             .map(|member| member.row.role)
             .collect();
-        let (_, role) = context_and_role(&mut tx, &row).await?;
+        let (_, role) = context_and_role(&mut tx, &row)?;
         if role == Role::Owner && !others.is_empty() && !others.contains(&Role::Owner) {
             return Err(RoomFault::LastOwner.into());
         }
         let time = tx.time();
-        leaving::close(&mut tx, &mut row, time).await?;
+        leaving::close(&mut tx, &mut row, time)?;
         if !others.is_empty() {
-            leaving::queue_leave_claim(&mut tx, &row).await?;
+            leaving::queue_leave_claim(&mut tx, &row)?;
         }
-        room_events::emit_room_changed(&mut tx, &row).await?;
+        room_events::emit_room_changed(&mut tx, &row)?;
         self.finish(tx).await
     }
 
     pub(super) async fn finish(&self, mut tx: ClientTx<'_>) -> Result<(), ClientError> {
-        keep_if_alone(&mut tx).await?;
+        keep_if_alone(&mut tx)?;
         // The events are dropped: the caller knows what it did.
         tx.commit().await?;
         self.0.signals.connection.notify_one();
@@ -283,15 +282,15 @@ fn by_name(member: &RoomMember) -> (bool, Option<String>, AccountId) {
 
 /// Returns a group or announcement room if actions are possible. While this device rejoins the
 /// room, actions are accepted and wait.
-pub(super) async fn usable_room(tx: &mut ClientTx<'_>, room: &RoomId) -> Result<RoomRow, ClientError> {
-    let row = room::current(tx.vault.db()?, room).await?;
+pub(super) fn usable_room(tx: &mut ClientTx<'_>, room: &RoomId) -> Result<RoomRow, ClientError> {
+    let row = room::current(tx.vault.db()?, room)?;
     let row = row.filter(|row| matches!(row.kind, RoomKind::Group | RoomKind::Announcement));
     let row = row.ok_or(RoomFault::Unknown(*room))?;
     match row.state {
         RoomState::Founding | RoomState::Active => Ok(row),
-        RoomState::Broken if lost_states::is_wanted(tx.vault.db()?, &row.room).await? => Ok(row),
-        _ if room::is_awaited(tx.vault.db()?, room).await? => {
-            let reason = waiting_reason(tx.vault.db()?, room).await?;
+        RoomState::Broken if lost_states::is_wanted(tx.vault.db()?, &row.room)? => Ok(row),
+        _ if room::is_awaited(tx.vault.db()?, room)? => {
+            let reason = waiting_reason(tx.vault.db()?, room)?;
             Err(RoomFault::Over { state: "not open to this device yet", reason }.into())
         }
         _ => Err(closed(row)),
@@ -303,12 +302,12 @@ fn closed(row: RoomRow) -> ClientError {
 }
 
 /// Returns the room's context (roles, permissions and bans), and the role of this account.
-pub(super) async fn context_and_role(
+pub(super) fn context_and_role(
     tx: &mut ClientTx<'_>,
     room: &RoomRow,
 ) -> Result<(RoomContext, Role), ClientError> {
     let own = tx.owner.account.id();
-    let context = match contexts::at(tx.vault.db()?, &room.room, room.epoch).await? {
+    let context = match contexts::at(tx.vault.db()?, &room.room, room.epoch)? {
         Some(context) => context,
         None => tx.vault.room(&room.room)?.0.context().clone(),
     };
@@ -320,8 +319,8 @@ pub(super) fn not_allowed(doing: &'static str, least: Role, role: Role) -> Clien
     RoomFault::NotAllowed { doing, least, role }.into()
 }
 
-async fn check_change(tx: &mut ClientTx<'_>, room: &RoomRow, change: &RoomChange) -> Result<(), ClientError> {
-    let (context, role) = context_and_role(tx, room).await?;
+fn check_change(tx: &mut ClientTx<'_>, room: &RoomRow, change: &RoomChange) -> Result<(), ClientError> {
+    let (context, role) = context_and_role(tx, room)?;
     let (doing, least) = match change {
         RoomChange::Add { .. } => ("add people", context.policy.add),
         RoomChange::Remove { .. } => ("remove people", Role::Admin),
@@ -337,22 +336,22 @@ async fn check_change(tx: &mut ClientTx<'_>, room: &RoomRow, change: &RoomChange
         return Err(not_allowed(doing, least, role));
     }
     match change {
-        RoomChange::Add { .. } => check_newcomer(tx, change).await,
+        RoomChange::Add { .. } => check_newcomer(tx, change),
         RoomChange::Policy { write: None, add: None, change: None } => Err(RoomFault::EmptyPolicy.into()),
         RoomChange::Remove { member }
         | RoomChange::Role { member, .. }
         | RoomChange::Devices { member }
-        | RoomChange::Transfer { member } => check_member(tx, room, member).await,
+        | RoomChange::Transfer { member } => check_member(tx, room, member),
         RoomChange::Policy { .. } | RoomChange::Ban { .. } | RoomChange::Unban { .. } => Ok(()),
     }
 }
 
-async fn check_newcomer(tx: &mut ClientTx<'_>, change: &RoomChange) -> Result<(), ClientError> {
+fn check_newcomer(tx: &mut ClientTx<'_>, change: &RoomChange) -> Result<(), ClientError> {
     let RoomChange::Add { alias } = change else { return Ok(()) };
     if *alias == tx.owner.alias {
         return Err(ClientError::OwnAlias(alias.clone()));
     }
-    match contacts::by_alias(tx.vault.db()?, alias).await? {
+    match contacts::by_alias(tx.vault.db()?, alias)? {
         Some(contact) if contact.standing == Relationship::Blocked => {
             Err(ClientError::Blocked(alias.clone()))
         }
@@ -361,21 +360,19 @@ async fn check_newcomer(tx: &mut ClientTx<'_>, change: &RoomChange) -> Result<()
 }
 
 /// Checks that the person of a change is a member, or that their addition was requested.
-async fn check_member(tx: &mut ClientTx<'_>, room: &RoomRow, member: &Who) -> Result<(), ClientError> {
+fn check_member(tx: &mut ClientTx<'_>, room: &RoomRow, member: &Who) -> Result<(), ClientError> {
     let account = match member {
         Who::Account(account) => Some(*account),
         Who::Alias(alias) if *alias == tx.owner.alias => Some(tx.owner.account.id()),
-        Who::Alias(alias) => {
-            contacts::by_alias(tx.vault.db()?, alias).await?.map(|contact| contact.account.id())
-        }
+        Who::Alias(alias) => contacts::by_alias(tx.vault.db()?, alias)?.map(|contact| contact.account.id()),
     };
     if let Some(account) = account
-        && (members::find(tx.vault.db()?, &room.room, &account).await?.is_some()
-            || awaited_members::find(tx.vault.db()?, &room.chat, &account).await?.is_some())
+        && (members::find(tx.vault.db()?, &room.room, &account)?.is_some()
+            || awaited_members::find(tx.vault.db()?, &room.chat, &account)?.is_some())
     {
         return Ok(());
     }
-    let wanted = changes::of_room(tx.vault.db()?, &room.room).await?;
+    let wanted = changes::of_room(tx.vault.db()?, &room.room)?;
     let comes = wanted.iter().any(|row| {
         matches!(row.state, ChangeState::Waiting | ChangeState::Deciding)
             && matches!((&row.change, member), (RoomChange::Add { alias }, Who::Alias(named)) if alias == named)
@@ -390,11 +387,11 @@ impl Client {
     /// There is no such room, or the vault cannot be read.
     pub async fn room_rules(&self, room: &RoomId) -> Result<Option<RoomRules>, ClientError> {
         let mut reader = self.0.vault.read().await?;
-        let row = room::current(reader.db()?, room).await?.ok_or(RoomFault::Unknown(*room))?;
-        let Some(context) = contexts::at(reader.db()?, &row.room, row.epoch).await? else { return Ok(None) };
+        let row = room::current(reader.db()?, room)?.ok_or(RoomFault::Unknown(*room))?;
+        let Some(context) = contexts::at(reader.db()?, &row.room, row.epoch)? else { return Ok(None) };
         let mut banned = Vec::new();
         for account in context.banned.iter().flat_map(|banned| banned.iter()) {
-            let (alias, _) = contacts::alias_and_standing(reader.db()?, account).await?;
+            let (alias, _) = contacts::alias_and_standing(reader.db()?, account)?;
             banned.push(PeerRef { alias, account: *account });
         }
         let policy = context.policy;

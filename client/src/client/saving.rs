@@ -116,7 +116,7 @@ impl Client {
         if message.origin.is_some() {
             return Ok(BTreeSet::new());
         }
-        let mut relays = members::relays_with(self.0.vault.read().await?.db()?, message.local).await?;
+        let mut relays = members::relays_with(self.0.vault.read().await?.db()?, message.local)?;
         relays.extend(message.peer.iter().map(|peer| peer.domain.clone()));
         Ok(relays)
     }
@@ -131,7 +131,7 @@ impl Client {
     ) -> Result<(), ClientError> {
         if file.once && message.direction == Direction::In {
             let mut tx = self.0.vault.begin().await?;
-            let all = uploads::mark_opened(tx.db()?, message.local, &file.blob).await?;
+            let all = uploads::mark_opened(tx.db()?, message.local, &file.blob)?;
             tx.commit().await?;
             if all {
                 saved.map(|saved| self.0.vault.copies().mark_once(saved)).transpose()?;
@@ -144,10 +144,9 @@ impl Client {
     /// Leaves only a note of a view-once message, here and on this account's other devices.
     async fn erase_opened(&self, message: &Message) -> Result<(), ClientError> {
         let mut tx = self.0.vault.begin().await?;
-        actions::set_opened(tx.db()?, message.local).await?;
+        actions::set_opened(tx.db()?, message.local)?;
         if let Some(id) = message.id {
-            records::set(tx.db()?, &format!("hidden/{id}"), Some(actions::OPENED.to_owned()), clock::now())
-                .await?;
+            records::set(tx.db()?, &format!("hidden/{id}"), Some(actions::OPENED.to_owned()), clock::now())?;
         }
         tx.commit().await?;
         self.share_changes();
@@ -163,14 +162,14 @@ impl Client {
         let (message, file) = self.stored_file(local, number).await?;
         let mut tx = ClientTx::begin(&self.0).await?;
         let room = match (message.peer_account, message.room) {
-            _ if message.origin.is_some() => room::device_room(tx.vault.db()?).await?,
-            (Some(peer), _) if peer == tx.owner.account.id() => room::device_room(tx.vault.db()?).await?,
-            (Some(peer), _) => room::direct(tx.vault.db()?, &peer).await?.map(|room| room.room),
-            (None, Some(room)) => Some(room::current_id(tx.vault.db()?, &room).await?),
+            _ if message.origin.is_some() => room::device_room(tx.vault.db()?)?,
+            (Some(peer), _) if peer == tx.owner.account.id() => room::device_room(tx.vault.db()?)?,
+            (Some(peer), _) => room::direct(tx.vault.db()?, &peer)?.map(|room| room.room),
+            (None, Some(room)) => Some(room::current_id(tx.vault.db()?, &room)?),
             (None, None) => None,
         };
         let Some(room) = room else { return self.finish(tx).await };
-        ask_for_file(&mut tx, &room, file.blob).await?;
+        ask_for_file(&mut tx, &room, file.blob)?;
         self.finish(tx).await
     }
 
@@ -192,7 +191,7 @@ impl Client {
     ) -> Result<(Message, StoredFile), ClientError> {
         let message = self.message(local).await?;
         let mut reader = self.0.vault.read().await?;
-        let details = message::details(reader.db()?, local).await?;
+        let details = message::details(reader.db()?, local)?;
         let position = usize::try_from(number).unwrap_or(usize::MAX).wrapping_sub(1);
         let file = details.files.into_iter().nth(position);
         Ok((message, file.ok_or(FileFault::Unknown { local, number })?))

@@ -4,6 +4,7 @@
 use posthouse_spec::cbor::List;
 use posthouse_spec::limits::MAX_TEXT;
 use posthouse_spec::{AccountId, Alias, MessageId, Millis, RoomId};
+use rusqlite::Connection;
 
 use super::Client;
 use super::rooms::{context_and_role, not_allowed, usable_room};
@@ -19,7 +20,6 @@ use crate::rooms::moving::open_moves::waiting_reason;
 use crate::rooms::profiles::introduction;
 use crate::text::mention::mentioned;
 use crate::vault::account::records;
-use crate::vault::db::sql::SqliteConnection;
 use crate::vault::delivery::outgoing::To;
 use crate::vault::delivery::{outbox, outgoing, send_keys, slot_state};
 use crate::vault::files::uploads;
@@ -76,7 +76,7 @@ impl Client {
         let to = To::from(to);
         let (mut tx, mut locals) = (self.begin_message(&to, "").await?, Vec::new());
         for text in texts {
-            locals.push(store_or_hold(&mut tx, &to, MessageBody::of(text)).await?);
+            locals.push(store_or_hold(&mut tx, &to, MessageBody::of(text))?);
         }
         self.finish(tx).await?;
         Ok(locals)
@@ -117,7 +117,7 @@ impl Client {
     async fn forward_body(&self, body: MessageBody, to: &Conversation) -> Result<u64, ClientError> {
         let to = To::from(to);
         let mut tx = self.begin_message(&to, &body.text).await?;
-        let new = store_or_hold(&mut tx, &to, body.clone()).await?;
+        let new = store_or_hold(&mut tx, &to, body.clone())?;
         self.finish_with_uploads(tx, &body, &[new]).await?;
         Ok(new)
     }
@@ -125,7 +125,7 @@ impl Client {
     /// Returns a message as it is forwarded.
     pub(super) async fn forwarded_body(&self, local: u64) -> Result<MessageBody, ClientError> {
         let text = self.message(local).await?.text.ok_or(MarkFault::NoText(local))?;
-        let details = message::details(self.0.vault.read().await?.db()?, local).await?;
+        let details = message::details(self.0.vault.read().await?.db()?, local)?;
         if details.files.iter().any(|file| file.once) {
             return Err(MarkFault::ViewOnce(local).into());
         }
@@ -158,7 +158,7 @@ impl Client {
     ) -> Result<(), ClientError> {
         for local in locals {
             for file in &body.details.files {
-                uploads::put(tx.vault.db()?, *local, &file.blob).await?;
+                uploads::put(tx.vault.db()?, *local, &file.blob)?;
             }
         }
         self.finish(tx).await?;
@@ -175,26 +175,26 @@ impl Client {
         let to = self.recipient_of(&self.message(local).await?).await?;
         let mut tx = self.begin_message(&to, "").await?;
         // Read in the transaction, so that two calls send it once.
-        let failed = message::by_local(tx.vault.db()?, local).await?;
+        let failed = message::by_local(tx.vault.db()?, local)?;
         let failed = failed.ok_or(ClientError::UnknownMessage(local))?;
         if failed.state != MessageState::Failed {
             return Err(MarkFault::NotFailed(local).into());
         }
         let text =
             failed.text.filter(|_| failed.kind == MessageKind::Text).ok_or(MarkFault::NoText(local))?;
-        let details = Details { failure: None, ..message::details(tx.vault.db()?, local).await? };
+        let details = Details { failure: None, ..message::details(tx.vault.db()?, local)? };
         let blobs: Vec<_> = details.files.iter().map(|file| file.blob).collect();
         let in_reply_to = failed.answers.map(|answered| answered.id);
         let body = MessageBody { in_reply_to, details, ..MessageBody::of(&text) };
-        let new = store_or_hold(&mut tx, &to, body).await?;
+        let new = store_or_hold(&mut tx, &to, body)?;
         for blob in &blobs {
-            uploads::put(tx.vault.db()?, new, blob).await?;
+            uploads::put(tx.vault.db()?, new, blob)?;
         }
-        uploads::release(tx.vault.db()?, local).await?;
-        actions::hide(tx.vault.db()?, local).await?;
+        uploads::release(tx.vault.db()?, local)?;
+        actions::hide(tx.vault.db()?, local)?;
         if let Some(id) = failed.id {
             let now = tx.now;
-            records::set(tx.vault.db()?, &format!("hidden/{id}"), Some("true".to_owned()), now).await?;
+            records::set(tx.vault.db()?, &format!("hidden/{id}"), Some("true".to_owned()), now)?;
         }
         self.finish(tx).await?;
         self.share_changes();
@@ -204,7 +204,7 @@ impl Client {
 
     pub(super) async fn queue_message(&self, to: &To, body: MessageBody) -> Result<u64, ClientError> {
         let mut tx = self.begin_message(to, &body.text).await?;
-        let local = store_or_hold(&mut tx, to, body).await?;
+        let local = store_or_hold(&mut tx, to, body)?;
         self.finish(tx).await?;
         Ok(local)
     }
@@ -215,8 +215,8 @@ impl Client {
         check_length(text)?;
         let mut tx = ClientTx::begin(&self.0).await?;
         match to {
-            To::Person(alias) => check_person(&mut tx, alias).await?,
-            To::Room(room) => check_writes(&mut tx, room).await?,
+            To::Person(alias) => check_person(&mut tx, alias)?,
+            To::Room(room) => check_writes(&mut tx, room)?,
         }
         Ok(tx)
     }
@@ -240,90 +240,85 @@ impl Client {
             return Ok(To::Person(self.0.owner.alias.clone()));
         }
         let mut reader = self.0.vault.read().await?;
-        alias_of(reader.db()?, peer).await
+        alias_of(reader.db()?, peer)
     }
 }
 
 /// Stores a message as [`store_outgoing`] does, with the reason if it has to wait for its room.
-pub(super) async fn store_or_hold(
+pub(super) fn store_or_hold(
     tx: &mut ClientTx<'_>,
     to: &To,
     mut body: MessageBody,
 ) -> Result<u64, ClientError> {
     let key = body.send_key.take();
-    let local = store_outgoing(tx, to, body).await?;
+    let local = store_outgoing(tx, to, body)?;
     if let Some(key) = key {
-        send_keys::put(tx.vault.db()?, &key, local).await?;
+        send_keys::put(tx.vault.db()?, &key, local)?;
     }
     if let To::Room(room) = to
-        && room::is_awaited(tx.vault.db()?, room).await?
+        && room::is_awaited(tx.vault.db()?, room)?
     {
-        let reason = waiting_reason(tx.vault.db()?, room).await?;
-        message::set_state(tx.vault.db()?, local, MessageState::Queued, Some(&reason)).await?;
+        let reason = waiting_reason(tx.vault.db()?, room)?;
+        message::set_state(tx.vault.db()?, local, MessageState::Queued, Some(&reason))?;
     }
     Ok(local)
 }
 
 /// Stores a message for a recipient that was checked before. Returns its local number.
-pub(super) async fn store_outgoing(
+pub(super) fn store_outgoing(
     tx: &mut ClientTx<'_>,
     to: &To,
     mut body: MessageBody,
 ) -> Result<u64, ClientError> {
-    let within = conversation_of(tx, to).await?;
+    let within = conversation_of(tx, to)?;
     if let Some(within) = &within {
         let (db, now) = (tx.vault.db()?, tx.now);
-        let timer = facts::find(db, within, &Subject::Timer).await?.and_then(|fact| fact.value);
+        let timer = facts::find(db, within, &Subject::Timer)?.and_then(|fact| fact.value);
         body.expiry = timer.map(Expiry::AfterReading);
-        finish_draft(db, within, &body.text, now).await?;
+        finish_draft(db, within, &body.text, now)?;
         if let Some(answered) = &body.in_reply_to {
-            finish_draft_reply(db, within, answered, now).await?;
+            finish_draft_reply(db, within, answered, now)?;
         }
     }
-    body.mentions = mentions(tx, to, &body.text).await?;
+    body.mentions = mentions(tx, to, &body.text)?;
     let (own, now) = (tx.owner.account.id(), tx.now);
-    introduction::before_text(tx, to, within.as_ref()).await?;
-    let local = outgoing::insert(tx.vault.db()?, to, &own, &body, now).await?;
-    outbox::intend_to(tx.vault.db()?, local, to).await?;
-    slot_state::set_active(tx.vault.db()?, rounded(now)).await?;
+    introduction::before_text(tx, to, within.as_ref())?;
+    let local = outgoing::insert(tx.vault.db()?, to, &own, &body, now)?;
+    outbox::intend_to(tx.vault.db()?, local, to)?;
+    slot_state::set_active(tx.vault.db()?, rounded(now))?;
     Ok(local)
 }
 
 /// Deletes the draft of a conversation, if a text is the draft, or begins as it does. Another text leaves it, because another program
 /// may be writing it.
-async fn finish_draft(
-    db: &mut SqliteConnection,
-    within: &ConversationId,
-    text: &str,
-    now: Millis,
-) -> Result<(), VaultError> {
+fn finish_draft(db: &Connection, within: &ConversationId, text: &str, now: Millis) -> Result<(), VaultError> {
     let name = format!("draft/{within}");
-    let draft = records::find(&mut *db, &name).await?.and_then(|record| record.value);
+    let draft = records::find(db, &name)?.and_then(|record| record.value);
     let Some(draft) = draft.and_then(|json| serde_json::from_str::<String>(&json).ok()) else {
         return Ok(());
     };
     // Files without a caption have an empty text.
     if !text.is_empty() && (draft.starts_with(text) || text.starts_with(&draft)) {
-        records::clear(db, &name, now).await?;
+        records::clear(db, &name, now)?;
     }
     Ok(())
 }
 
 /// Deletes the draft's reference to a message that is being answered.
-async fn finish_draft_reply(
-    db: &mut SqliteConnection,
+fn finish_draft_reply(
+    db: &Connection,
     within: &ConversationId,
     answered: &MessageId,
     now: Millis,
 ) -> Result<(), VaultError> {
     let name = format!("draft-reply/{within}");
-    let stored = records::find(&mut *db, &name).await?.and_then(|record| record.value);
-    if stored == Some(format!("\"{answered}\"")) { records::clear(db, &name, now).await } else { Ok(()) }
+    let stored = records::find(db, &name)?.and_then(|record| record.value);
+    if stored == Some(format!("\"{answered}\"")) { records::clear(db, &name, now) } else { Ok(()) }
 }
 
 /// Returns an account's current alias. An alias that has passed to another account does not count.
-async fn alias_of(db: &mut SqliteConnection, peer: &AccountId) -> Result<To, ClientError> {
-    let (alias, _) = contacts::alias_and_standing(db, peer).await?;
+fn alias_of(db: &Connection, peer: &AccountId) -> Result<To, ClientError> {
+    let (alias, _) = contacts::alias_and_standing(db, peer)?;
     alias.map(To::Person).ok_or_else(|| ClientError::UnknownConversation(format!("with account {peer}")))
 }
 
@@ -335,13 +330,13 @@ pub(super) fn check_length(text: &str) -> Result<(), ClientError> {
 }
 
 /// Checks that this account may write to a person.
-pub(super) async fn check_person(tx: &mut ClientTx<'_>, alias: &Alias) -> Result<(), ClientError> {
+pub(super) fn check_person(tx: &mut ClientTx<'_>, alias: &Alias) -> Result<(), ClientError> {
     if *alias == tx.owner.alias {
         return Ok(());
     }
-    match contacts::named(tx.vault.db()?, alias).await? {
+    match contacts::named(tx.vault.db()?, alias)? {
         Some((_, Relationship::Blocked)) => Err(ClientError::Blocked(alias.clone())),
-        Some((account, _)) if deleted_accounts::find(tx.vault.db()?, &account).await?.is_some() => {
+        Some((account, _)) if deleted_accounts::find(tx.vault.db()?, &account)?.is_some() => {
             Err(ClientError::AccountDeleted(alias.clone()))
         }
         _ => Ok(()),
@@ -350,12 +345,12 @@ pub(super) async fn check_person(tx: &mut ClientTx<'_>, alias: &Alias) -> Result
 
 /// Checks that this account may write in a room. If the room has not added this device yet, the message may wait
 /// for that.
-pub(super) async fn check_writes(tx: &mut ClientTx<'_>, room: &RoomId) -> Result<(), ClientError> {
-    if room::is_awaited(tx.vault.db()?, room).await? {
+pub(super) fn check_writes(tx: &mut ClientTx<'_>, room: &RoomId) -> Result<(), ClientError> {
+    if room::is_awaited(tx.vault.db()?, room)? {
         return Ok(());
     }
-    let row = usable_room(tx, room).await?;
-    let (context, role) = context_and_role(tx, &row).await?;
+    let row = usable_room(tx, room)?;
+    let (context, role) = context_and_role(tx, &row)?;
     if role < context.policy.write {
         return Err(not_allowed("write", context.policy.write, role));
     }
@@ -363,24 +358,24 @@ pub(super) async fn check_writes(tx: &mut ClientTx<'_>, room: &RoomId) -> Result
 }
 
 /// Returns the conversation with a recipient, if there is one yet.
-async fn conversation_of(tx: &mut ClientTx<'_>, to: &To) -> Result<Option<ConversationId>, ClientError> {
+fn conversation_of(tx: &mut ClientTx<'_>, to: &To) -> Result<Option<ConversationId>, ClientError> {
     Ok(match to {
-        To::Room(room) => Some(ConversationId::Room(room::chat_id(tx.vault.db()?, room).await?)),
+        To::Room(room) => Some(ConversationId::Room(room::chat_id(tx.vault.db()?, room)?)),
         To::Person(alias) if *alias == tx.owner.alias => Some(ConversationId::Peer(tx.owner.account.id())),
         To::Person(alias) => {
-            contacts::named(tx.vault.db()?, alias).await?.map(|(peer, _)| ConversationId::Peer(peer))
+            contacts::named(tx.vault.db()?, alias)?.map(|(peer, _)| ConversationId::Peer(peer))
         }
     })
 }
 
 /// Returns the members of the room that a text mentions.
-pub(super) async fn mentions(tx: &mut ClientTx<'_>, to: &To, text: &str) -> Result<Mentions, ClientError> {
+pub(super) fn mentions(tx: &mut ClientTx<'_>, to: &To, text: &str) -> Result<Mentions, ClientError> {
     let To::Room(room) = to else { return Ok(Mentions::default()) };
     if !text.contains('@') {
         return Ok(Mentions::default());
     }
-    let current = room::current_id(tx.vault.db()?, room).await?;
-    let listed = members::select(tx.vault.db()?, &current, Some(room)).await?;
+    let current = room::current_id(tx.vault.db()?, room)?;
+    let listed = members::select(tx.vault.db()?, &current, Some(room))?;
     let people: Vec<(Alias, AccountId)> =
         listed.into_iter().filter_map(|member| Some((member.alias?, member.row.account))).collect();
     List::new(mentioned(text, &people))

@@ -27,7 +27,7 @@ impl Client {
         let mut settings = settings.clone();
         // The relay does not know a group that has moved by its first id.
         for room in &mut settings.never {
-            *room = room::current_id(self.0.vault.read().await?.db()?, room).await?;
+            *room = room::current_id(self.0.vault.read().await?.db()?, room)?;
         }
         self.0.relay.ask(&self.0.owner, DOING, Method::PUT, PATH, Some(&settings)).await
     }

@@ -46,9 +46,9 @@ pub(crate) fn replace_device<'a>(
 async fn enrol_again(vault: &Vault, relay: &Relay, owner: &Owner) -> Result<(), ClientError> {
     let (alias, old) = (&owner.alias, owner.device.device_id());
     let mut tx = vault.begin().await?;
-    let keys = enrolments::begin(tx.db()?, alias).await?;
-    let pinned = relays::pinned(tx.db()?, &alias.domain).await?;
-    let name = device_names::all(tx.db()?).await?.remove(&old);
+    let keys = enrolments::begin(tx.db()?, alias)?;
+    let pinned = relays::pinned(tx.db()?, &alias.domain)?;
+    let name = device_names::all(tx.db()?)?.remove(&old);
     tx.commit().await?;
     let lookup = account_chain::look_up(relay, pinned.as_ref(), alias, DOING).await?;
     let (device, public) = (keys.device.device_id(), keys.public());
@@ -63,12 +63,12 @@ async fn enrol_again(vault: &Vault, relay: &Relay, owner: &Owner) -> Result<(), 
     let account = account_chain::extend(relay, alias, account, DOING, &leaves).await?;
     let mut tx = vault.begin().await?;
     // A pending history transfer was meant for the old device.
-    history_transfers::end(tx.db()?).await?;
+    history_transfers::end(tx.db()?)?;
     finish_enrolment(&mut tx, Enrolment { alias, relay, lookup: &lookup, account: &account, keys }).await?;
     // The URL of `relay` may come from the overrides file.
-    owner::set_relay_url(tx.db()?, &owner.relay_url).await?;
+    owner::set_relay_url(tx.db()?, &owner.relay_url)?;
     if let Some(name) = name {
-        device_names::put(tx.db()?, &device, &name).await?;
+        device_names::put(tx.db()?, &device, &name)?;
     }
     Ok(tx.commit().await?)
 }

@@ -34,11 +34,11 @@ pub(crate) async fn finish_enrolment(tx: &mut Tx<'_>, enrolled: Enrolment<'_>) -
     let Enrolment { alias, relay, lookup, account, keys } = enrolled;
     let (now, relay_url) = (clock::now(), relay.url().as_str());
     let db = tx.db()?;
-    let pinned = relays::pinned(&mut *db, &alias.domain).await?;
+    let pinned = relays::pinned(db, &alias.domain)?;
     // This can ask the relay. Nothing else uses the vault yet, and a linked device gets its pin only in this transaction.
     follow_unauthenticated(relay, &alias.domain, pinned.as_ref(), &lookup.manifest).await?;
-    relays::pin(&mut *db, &alias.domain, &lookup.manifest, now).await?;
-    if owner::load(&mut *db).await?.is_none() {
+    relays::pin(db, &alias.domain, &lookup.manifest, now)?;
+    if owner::load(db)?.is_none() {
         let binding = lookup.record.binding.peek().map_err(|fault| unfit(&fault))?;
         let fresh = NewDeviceKeys::generate();
         let owner = Owner {
@@ -56,14 +56,14 @@ pub(crate) async fn finish_enrolment(tx: &mut Tx<'_>, enrolled: Enrolment<'_>) -
             rolled_back: None,
             deleted: None,
         };
-        owner::insert(&mut *db, &owner, now).await?;
+        owner::insert(db, &owner, now)?;
     }
-    owner::confirm(&mut *db, &lookup.record.binding, now).await?;
-    owner::set_relay_url(&mut *db, relay_url).await?;
-    owner::enrol(&mut *db, &keys, account, now).await?;
-    tables::reset_device(&mut *db, now).await?;
-    successors::link(&mut *db).await?;
-    Ok(enrolments::end(db).await?)
+    owner::confirm(db, &lookup.record.binding, now)?;
+    owner::set_relay_url(db, relay_url)?;
+    owner::enrol(db, &keys, account, now)?;
+    tables::reset_device(db, now)?;
+    successors::link(db)?;
+    Ok(enrolments::end(db)?)
 }
 
 fn unfit(fault: &posthouse_spec::Malformed) -> VaultError {

@@ -138,20 +138,20 @@ async fn store_chunk(
     chunk: &Chunk,
 ) -> Result<Option<(Wanted, Option<Wanted>)>, ClientError> {
     let mut tx = ClientTx::begin(context).await?;
-    let Some(taken) = history_transfers::taken(tx.vault.db()?).await? else {
+    let Some(taken) = history_transfers::taken(tx.vault.db()?)? else {
         tx.commit().await?;
         return Ok(None);
     };
     let now = tx.now;
     history_chunk::unpack(tx.vault.db()?, chunk, now).await?;
     let (above, below) = (chunk.below.unwrap_or_default(), taken.wanted.below);
-    history_transfers::settle(tx.vault.db()?, above, below).await?;
-    message_actions::catch_up_between(&mut tx, above, below).await?;
-    clearing::catch_up_between(&mut tx, above, below).await?;
+    history_transfers::settle(tx.vault.db()?, above, below)?;
+    message_actions::catch_up_between(&mut tx, above, below)?;
+    clearing::catch_up_between(&mut tx, above, below)?;
     let next = history_chunk::remaining(&taken.wanted, chunk);
     match &next {
-        Some(wanted) => history_transfers::set_progress(tx.vault.db()?, wanted).await?,
-        None => history_transfers::end(tx.vault.db()?).await?,
+        Some(wanted) => history_transfers::set_progress(tx.vault.db()?, wanted)?,
+        None => history_transfers::end(tx.vault.db()?)?,
     }
     // No events for the messages: they are old.
     tx.commit().await?;
@@ -190,7 +190,7 @@ impl<'a> HistorySender<'a> {
             channel.receive_encrypted(&context.relay, keys, Segment::Last(2)).await?;
             channel.close(&context.relay).await;
             let mut tx = context.vault.begin().await?;
-            history_transfers::end_given(tx.db()?, device).await?;
+            history_transfers::end_given(tx.db()?, device)?;
             tx.commit().await?;
         }
         let progress = progress(wanted, next.as_ref(), *number);

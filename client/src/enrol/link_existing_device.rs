@@ -78,7 +78,7 @@ pub(crate) fn admit<'a>(
         channel.receive_encrypted(relay, &linked.keys, Segment::Last(3)).await?;
         channel.close(relay).await;
         let mut tx = ClientTx::begin(context).await?;
-        devices::follow(&mut tx, &context.owner.account.id(), Urgency::Now).await?;
+        devices::follow(&mut tx, &context.owner.account.id(), Urgency::Now)?;
         tx.commit().await?;
         context.signals.want_work();
         Ok((newcomer.keys.device, newcomer.name))
@@ -94,8 +94,8 @@ async fn enrol(context: &Context, newcomer: &Newcomer) -> Result<(), ClientError
     let before = (*owner.account.now()).clone();
     let account = account_chain::extend(&context.relay, &owner.alias, before, DOING, &enters).await?;
     let mut tx = context.vault.begin().await?;
-    verification::update_own_account(tx.db()?, owner, &account).await?;
-    device_names::put(tx.db()?, &device, newcomer.name.as_str()).await?;
+    verification::update_own_account(tx.db()?, owner, &account)?;
+    device_names::put(tx.db()?, &device, newcomer.name.as_str())?;
     Ok(tx.commit().await?)
 }
 
@@ -104,11 +104,11 @@ async fn hand_over(context: &Context, pending: &PendingDevice, device: &DeviceId
     let alias = &context.owner.alias;
     let secret = Zeroizing::new(rand::random());
     let mut tx = context.vault.begin().await?;
-    let wanted = history_chunk::all(history_transfers::last_local_id(tx.db()?).await?);
-    history_transfers::give(tx.db()?, device, &secret, clock::now()).await?;
-    let pinned = relays::pinned(tx.db()?, &alias.domain).await?;
+    let wanted = history_chunk::all(history_transfers::last_local_id(tx.db()?)?);
+    history_transfers::give(tx.db()?, device, &secret, clock::now())?;
+    let pinned = relays::pinned(tx.db()?, &alias.domain)?;
     // Changes get the current time, and not the one at which the other device compares them.
-    records::mirror(tx.db()?, clock::now()).await?;
+    records::mirror(tx.db()?, clock::now())?;
     let giver = context.owner.device.device_id();
     let transfer = device_transfer::pack(tx.db()?, &giver, &secret, &wanted).await?;
     tx.commit().await?;

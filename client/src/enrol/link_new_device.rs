@@ -78,7 +78,7 @@ impl NewDeviceLink {
             let Stage::Connected(linked) = &self.stage else { return Err(DeviceFault::NoLink.into()) };
             let (channel, relay, alias) = (&self.channel, &self.relay, &self.alias);
             let mut tx = vault.begin().await?;
-            let keys = enrolments::begin(tx.db()?, alias).await?;
+            let keys = enrolments::begin(tx.db()?, alias)?;
             tx.commit().await?;
             let newcomer = Newcomer { keys: keys.public(), name: self.name.clone() };
             channel.send_encrypted(relay, &linked.keys, Segment::Inner(2), &newcomer.to_cbor()).await?;
@@ -106,29 +106,27 @@ impl NewDeviceLink {
             }
             let lookup = AccountLookup { manifest, record: handover.record, known };
             let mut tx = vault.begin().await?;
-            if owner::load(tx.db()?).await?.is_none() {
+            if owner::load(tx.db()?)?.is_none() {
                 device_transfer::unpack(tx.db()?, &transfer).await?;
-                history_transfers::reserve_ids(tx.db()?).await?;
+                history_transfers::reserve_ids(tx.db()?)?;
             } else {
                 // The vault has its own history with its own local numbers. The other device is
                 // informed that it should send nothing.
-                history_transfers::end(tx.db()?).await?;
+                history_transfers::end(tx.db()?)?;
                 device_transfer::unpack_history_source(tx.db()?, &transfer).await?;
-                let (taken, sought) = (
-                    history_transfers::taken(tx.db()?).await?,
-                    history_transfers::pending_request(tx.db()?).await?,
-                );
+                let (taken, sought) =
+                    (history_transfers::taken(tx.db()?)?, history_transfers::pending_request(tx.db()?)?);
                 if let (Some(taken), Some(sought)) = (&taken, &sought) {
                     let wanted = history_chunk::everything(taken.wanted.upto, sought.first);
                     let (giver, secret) = (taken.giver, taken.secret.clone());
-                    history_transfers::find(tx.db()?, &IncomingHistory { giver, secret, wanted }).await?;
+                    history_transfers::find(tx.db()?, &IncomingHistory { giver, secret, wanted })?;
                 } else if let Some(taken) = taken {
-                    history_transfers::set_progress(tx.db()?, &history_chunk::nothing(&taken.wanted)).await?;
+                    history_transfers::set_progress(tx.db()?, &history_chunk::nothing(&taken.wanted))?;
                 }
             }
             let account = &lookup.known.account;
             finish_enrolment(&mut tx, Enrolment { alias, relay, lookup: &lookup, account, keys }).await?;
-            device_names::put(tx.db()?, &device, self.name.as_str()).await?;
+            device_names::put(tx.db()?, &device, self.name.as_str())?;
             Ok(tx.commit().await?)
         })
     }

@@ -52,7 +52,7 @@ pub(crate) fn move_to<'a>(
     others: OldDevices,
 ) -> BoxFuture<'a, Result<(), ClientError>> {
     Box::pin(async move {
-        let pinned = relays::pinned(context.vault.read().await?.db()?, &alias.domain).await?;
+        let pinned = relays::pinned(context.vault.read().await?.db()?, &alias.domain)?;
         // A signed move is valid wherever it gets to, so a wrong address must fail first.
         register::fetch_manifest(&relay, DOING, &alias.domain, pinned.as_ref()).await?;
         let there = account_chain::ask(&relay, alias, DOING).await.ok();
@@ -100,9 +100,9 @@ async fn sign(
     mut seen: Vec<Account>,
 ) -> Result<(Owner, Option<NewDeviceKeys>), ClientError> {
     let mut tx = context.vault.begin().await?;
-    let mut owner = new_home::stored_owner(tx.db()?).await?;
-    seen.extend(own_move::find(tx.db()?, MoveStage::ToFollow).await?);
-    let signed = own_move::find(tx.db()?, MoveStage::Signed).await?;
+    let mut owner = new_home::stored_owner(tx.db()?)?;
+    seen.extend(own_move::find(tx.db()?, MoveStage::ToFollow)?);
+    let signed = own_move::find(tx.db()?, MoveStage::Signed)?;
     let mut account = Account::clone(&owner.account.now());
     let time = account_chain::time_after(seen.iter().chain(&signed).chain([&account]));
     // An earlier attempt counts only if it was the same move.
@@ -111,7 +111,7 @@ async fn sign(
             && (others == OldDevices::Revoke || signed.revoked_since(account.seq()).is_empty())
     }));
     // The branch that wins may lack a revocation of another one.
-    let mut revoked = revocations::devices(tx.db()?, &account.id()).await?;
+    let mut revoked = revocations::devices(tx.db()?, &account.id())?;
     revoked.extend(seen.iter().chain([&account]).flat_map(|chain| chain.revoked_since(ChainSeq(0))));
     for found in seen {
         if account.prefer(&found).takes_other() {
@@ -122,7 +122,7 @@ async fn sign(
         && owner.rolled_back.is_none()
         && account.is_active(&owner.device.device_id())
         && !revoked.contains(&owner.device.device_id());
-    let keys = if is_usable { None } else { Some(enrolments::begin(tx.db()?, &owner.alias).await?) };
+    let keys = if is_usable { None } else { Some(enrolments::begin(tx.db()?, &owner.alias)?) };
     if let Some(keys) = &keys {
         (owner.device, owner.seal) =
             (SigningKey::from_seed(&keys.device.seed()), SealSecret::from_bytes(*keys.seal.to_bytes()));
@@ -142,8 +142,8 @@ async fn sign(
         recovery::next(account, &signer, &device, others).or_else(revokes).or_else(moves)
     };
     let account = account_chain::extend_here(&owner.alias, account, &next)?;
-    own_move::put(tx.db()?, MoveStage::Signed, &account).await?;
-    backup_key::put(tx.db()?, code).await?;
+    own_move::put(tx.db()?, MoveStage::Signed, &account)?;
+    backup_key::put(tx.db()?, code)?;
     tx.commit().await?;
     owner.claim =
         owner.device.sign(&AliasClaim { alias: alias.clone(), account: account.id(), created: clock::now() });
@@ -158,7 +158,7 @@ pub(crate) fn follow<'a>(
     relay: Relay,
 ) -> BoxFuture<'a, Result<(), ClientError>> {
     Box::pin(async move {
-        let mut owner = new_home::stored_owner(context.vault.read().await?.db()?).await?;
+        let mut owner = new_home::stored_owner(context.vault.read().await?.db()?)?;
         if owner.restored.is_some() || owner.rolled_back.is_some() {
             return Err(HistoryError::NotEnrolled(owner.alias).into());
         }
@@ -199,8 +199,8 @@ pub(crate) async fn find_later_move(context: &Context, moved: &Account) -> Resul
     let Some(found) = chain_at_relay(context).await.filter(is_later) else { return Ok(false) };
     let mut tx = context.vault.begin().await?;
     // The user may have named the new home meanwhile.
-    if own_move::find(tx.db()?, MoveStage::ToFollow).await?.is_some() {
-        own_move::put(tx.db()?, MoveStage::ToFollow, &found).await?;
+    if own_move::find(tx.db()?, MoveStage::ToFollow)?.is_some() {
+        own_move::put(tx.db()?, MoveStage::ToFollow, &found)?;
     }
     tx.commit().await?;
     Ok(true)
@@ -215,7 +215,7 @@ pub(crate) async fn relay_of(
     if let Some(url) = url {
         return Relay::new(RelayUrl::parse(url)?);
     }
-    let url = match verification::pinned_relay(context.vault.read().await?.db()?, domain).await? {
+    let url = match verification::pinned_relay(context.vault.read().await?.db()?, domain)? {
         Some(manifest) => manifest.client_url.as_str().to_owned(),
         None => format!("https://{domain}"),
     };
@@ -225,7 +225,7 @@ pub(crate) async fn relay_of(
 /// Logs in at the relay of `owner`, and returns its record of the account. The name there may be unknown so far.
 async fn look_up_own(context: &Context, relay: &Relay, owner: &Owner) -> Result<AccountLookup, ClientError> {
     let (home, id) = (&owner.alias.domain, owner.account.id());
-    let pinned = relays::pinned(context.vault.read().await?.db()?, home).await?;
+    let pinned = relays::pinned(context.vault.read().await?.db()?, home)?;
     let (manifest, verified) = register::fetch_manifest(relay, DOING, home, pinned.as_ref()).await?;
     let answer: AccountResponse =
         relay.ask(owner, DOING, Method::GET, &format!("/v1/accounts/{id}?home={home}"), None::<&()>).await?;

@@ -8,6 +8,7 @@ use posthouse_spec::cbor::List;
 use posthouse_spec::manifest::Manifest;
 use posthouse_spec::room::{LeaveClaim, Role, RoomKind};
 use posthouse_spec::{Millis, Signed};
+use rusqlite::Connection;
 
 use crate::clock;
 use crate::connection::Relay;
@@ -20,7 +21,6 @@ use crate::vault::account::enrolments::NewDeviceKeys;
 use crate::vault::account::former_homes::{self, UntoldHome};
 use crate::vault::account::owner::Owner;
 use crate::vault::account::{enrolments, own_move, owner};
-use crate::vault::db::sql::SqliteConnection;
 use crate::vault::db::tables;
 use crate::vault::people::account_news::AccountNews;
 use crate::vault::people::{account_news, contacts, former_aliases, relays, requests, wanted_chains};
@@ -44,8 +44,8 @@ pub(super) struct NewHome {
     pub(super) leads: bool,
 }
 
-pub(super) async fn stored_owner(db: &mut SqliteConnection) -> Result<Owner, VaultError> {
-    owner::load(db).await?.ok_or_else(|| VaultError::Content("the vault has no account".to_owned()))
+pub(super) fn stored_owner(db: &Connection) -> Result<Owner, VaultError> {
+    owner::load(db)?.ok_or_else(|| VaultError::Content("the vault has no account".to_owned()))
 }
 
 /// Stops a running sync, changes the vault in one transaction, and replaces the context.
@@ -61,53 +61,48 @@ pub(super) async fn enter(context: &Context, home: NewHome) -> Result<(), Client
     let (from, to) = (context.owner.alias.clone(), claim.peek().map_err(unfit)?.alias);
     let (account, now) = (home.account.id(), clock::now());
     let mut tx = context.vault.begin().await?;
-    own_move::restore_rosters(tx.db()?, None).await?;
-    let entries = plan_reentries(&mut tx, &context.owner, &home).await?;
-    tell_inviters(tx.db()?, &context.owner, &home).await?;
+    own_move::restore_rosters(tx.db()?, None)?;
+    let entries = plan_reentries(&mut tx, &context.owner, &home)?;
+    tell_inviters(tx.db()?, &context.owner, &home)?;
     tx.forget_keys();
     let db = tx.db()?;
-    former_aliases::put(&mut *db, &account, &from, &to).await?;
-    tables::reset_for_move(&mut *db, home.keys.is_none(), now).await?;
-    successors::link(&mut *db).await?;
+    former_aliases::put(db, &account, &from, &to)?;
+    tables::reset_for_move(db, home.keys.is_none(), now)?;
+    successors::link(db)?;
     if let Some(keys) = &home.keys {
-        owner::enrol(&mut *db, keys, &home.account, now).await?;
-        enrolments::end(&mut *db).await?;
+        owner::enrol(db, keys, &home.account, now)?;
+        enrolments::end(db)?;
     }
-    relays::pin(&mut *db, &to.domain, &home.manifest, now).await?;
-    owner::set_chain(&mut *db, &home.account).await?;
-    owner::bind_again(&mut *db, &claim, &home.binding).await?;
-    owner::set_relay_url(&mut *db, home.relay.url().as_str()).await?;
-    own_move::finish(&mut *db, &to).await?;
+    relays::pin(db, &to.domain, &home.manifest, now)?;
+    owner::set_chain(db, &home.account)?;
+    owner::bind_again(db, &claim, &home.binding)?;
+    owner::set_relay_url(db, home.relay.url().as_str())?;
+    own_move::finish(db, &to)?;
     // Another device's revocation of a link may have stayed at the former relay.
     if home.account.devices().len() > 1 {
-        invite_links::set_doubted(&mut *db, None, true).await?;
+        invite_links::set_doubted(db, None, true)?;
     }
     let (url, due) = (context.relay.url().as_str().to_owned(), now.after(TELL_AFTER_MS));
-    former_homes::moved(
-        &mut *db,
-        &UntoldHome { domain: from.domain.clone(), url, attempts: 0, due },
-        &to.domain,
-    )
-    .await?;
-    contacts::tell_blocks_again(&mut *db).await?;
+    former_homes::moved(db, &UntoldHome { domain: from.domain.clone(), url, attempts: 0, due }, &to.domain)?;
+    contacts::tell_blocks_again(db)?;
     for entry in &entries {
-        displaced_chats::put(&mut *db, entry).await?;
+        displaced_chats::put(db, entry)?;
     }
     // If the former relay is dead, nothing else leads to those who have gone the same way.
-    wanted_chains::want_all_of(&mut *db, &from.domain, &to.domain).await?;
+    wanted_chains::want_all_of(db, &from.domain, &to.domain)?;
     let stale = (home.leads && home.account.devices().len() > 1).then(|| from.domain.clone());
-    account_news::push(&mut *db, &AccountNews { account, notice: None, stale }).await?;
-    let owner = stored_owner(db).await?;
+    account_news::push(db, &AccountNews { account, notice: None, stale })?;
+    let owner = stored_owner(db)?;
     tx.commit().await?;
     context.replace(home.relay, owner);
     Ok(())
 }
 
 /// Asks for the open invitations again. A dead relay would not tell the inviters of the move.
-async fn tell_inviters(db: &mut SqliteConnection, owner: &Owner, home: &NewHome) -> Result<(), VaultError> {
-    for request in requests::open(db).await? {
+fn tell_inviters(db: &Connection, owner: &Owner, home: &NewHome) -> Result<(), VaultError> {
+    for request in requests::open(db)? {
         let (Some(welcome), Some(inviter)) =
-            (requests::welcome(db, &request.room).await?, contacts::by_account(db, &request.account).await?)
+            (requests::welcome(db, &request.room)?, contacts::by_account(db, &request.account)?)
         else {
             continue;
         };
@@ -125,22 +120,18 @@ async fn tell_inviters(db: &mut SqliteConnection, owner: &Owner, home: &NewHome)
             request.kind != RoomKind::Direct && home.keys.is_none() && card.to_plaintext().is_ok()
         });
         if let Some(card) = readmit.or_else(|| moved_accounts::moved_card(&home.account)) {
-            moved_accounts::queue_card(db, &inviter.account, inviter.account.home(), &card).await?;
+            moved_accounts::queue_card(db, &inviter.account, inviter.account.home(), &card)?;
         }
     }
     Ok(())
 }
 
 /// Returns how this device gets back into each chat. Claims are signed now, while it still has the state of the rooms.
-async fn plan_reentries(
-    tx: &mut Tx<'_>,
-    owner: &Owner,
-    home: &NewHome,
-) -> Result<Vec<DisplacedChat>, ClientError> {
-    let (earlier, new) = (displaced_chats::all(tx.db()?).await?, home.account.home());
-    let homes = former_aliases::homes(tx.db()?, &owner.account.now()).await?;
+fn plan_reentries(tx: &mut Tx<'_>, owner: &Owner, home: &NewHome) -> Result<Vec<DisplacedChat>, ClientError> {
+    let (earlier, new) = (displaced_chats::all(tx.db()?)?, home.account.home());
+    let homes = former_aliases::homes(tx.db()?, &owner.account.now())?;
     let mut entries = Vec::new();
-    for room in room::open_chats(tx.db()?).await? {
+    for room in room::open_chats(tx.db()?)? {
         if !room.is_group() {
             let due = if home.leads { Millis(0) } else { clock::now().after(LEADER_FIRST_MS) };
             entries.push(DisplacedChat { due, ..DisplacedChat::direct(room.room) });
@@ -154,13 +145,12 @@ async fn plan_reentries(
         let unused = unused.map(|claim| owner.device.sign(&LeaveClaim { home: Some(new.clone()), ..claim }));
         let claim = tx.room(&room.room).ok().and_then(|(state, _)| state.move_claim(&owner.device, new).ok());
         let claim = claim.or(unused).filter(|_| home.keys.is_none());
-        let is_owner = contexts::newest(tx.db()?, &room.room)
-            .await?
+        let is_owner = contexts::newest(tx.db()?, &room.room)?
             .is_some_and(|context| context.role(&home.account.id()) == Role::Owner);
         // Nobody can replace the leaves of an owner without a claim, or in a room without other members. The state of a backup may be
         // old, so a new device leaves the successor to the members.
         let is_stuck =
-            claim.is_none() && home.keys.is_none() || members::list(tx.db()?, &room.room).await?.len() < 2;
+            claim.is_none() && home.keys.is_none() || members::list(tx.db()?, &room.room)?.len() < 2;
         let founds = is_owner
             && (home.leads || room.state == RoomState::Founding)
             && (is_stuck || home.keys.is_none() && room.hub != *new && homes.contains(&room.hub));

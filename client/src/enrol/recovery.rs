@@ -41,7 +41,7 @@ pub(crate) fn recover<'a>(
 ) -> BoxFuture<'a, Result<Vec<DeviceId>, ClientError>> {
     Box::pin(async move {
         let mut tx = vault.begin().await?;
-        let keys = enrolments::begin(tx.db()?, alias).await?;
+        let keys = enrolments::begin(tx.db()?, alias)?;
         tx.commit().await?;
         let (signer, device, public) = (code.signing_key(), keys.device.device_id(), keys.public());
         let before = lookup.known.account.clone();
@@ -51,13 +51,13 @@ pub(crate) fn recover<'a>(
         let gone = if old == OldDevices::Revoke { account.revoked_since(known) } else { Vec::new() };
         let mut tx = vault.begin().await?;
         // A pending history transfer was meant for the old device.
-        history_transfers::end(tx.db()?).await?;
-        if account.devices().len() > 1 && history_transfers::last_local_id(tx.db()?).await? == 0 {
-            history_transfers::request_history(tx.db()?, account.seq().0).await?;
+        history_transfers::end(tx.db()?)?;
+        if account.devices().len() > 1 && history_transfers::last_local_id(tx.db()?)? == 0 {
+            history_transfers::request_history(tx.db()?, account.seq().0)?;
         }
         finish_enrolment(&mut tx, Enrolment { alias, relay, lookup, account: &account, keys }).await?;
-        backup_key::put(tx.db()?, code).await?;
-        device_names::put(tx.db()?, &device, name).await?;
+        backup_key::put(tx.db()?, code)?;
+        device_names::put(tx.db()?, &device, name)?;
         tx.commit().await?;
         Ok(gone)
     })

@@ -43,7 +43,7 @@ pub(crate) async fn begin(
         None => RelayUrl::default_for(&alias.domain)?,
     };
     let mut tx = vault.begin().await?;
-    let begun = owner::load(tx.db()?).await?;
+    let begun = owner::load(tx.db()?)?;
     let owner = match begun {
         Some(begun) if begun.alias != *alias => {
             return Err(if begun.registered.is_some() {
@@ -56,7 +56,7 @@ pub(crate) async fn begin(
             // The URL of this call replaces the stored one, so that a wrong URL can be corrected.
             if relay_url.is_some() {
                 if begun.registered.is_none() {
-                    owner::set_relay_url(tx.db()?, url.as_str()).await?;
+                    owner::set_relay_url(tx.db()?, url.as_str())?;
                 }
                 begun.relay_url = url.as_str().to_owned();
             }
@@ -64,9 +64,9 @@ pub(crate) async fn begin(
         }
         None => {
             let owner = new_owner(alias, &url)?;
-            owner::insert(tx.db()?, &owner, clock::now()).await?;
+            owner::insert(tx.db()?, &owner, clock::now())?;
             if let Some(code) = owner.recovery.as_ref().and_then(|words| RecoveryCode::parse(words).ok()) {
-                backup_key::put(tx.db()?, &code).await?;
+                backup_key::put(tx.db()?, &code)?;
             }
             owner
         }
@@ -155,14 +155,14 @@ pub(crate) async fn confirm(
         // The relay recognises a registration that it accepted earlier. So this one was never
         // accepted, and can be dropped in favour of another alias.
         let mut tx = vault.begin().await?;
-        owner::forget(tx.db()?).await?;
+        owner::forget(tx.db()?)?;
         tx.commit().await?;
     }
     let (offered, binding) = answer?;
     let now = clock::now();
     let mut tx = vault.begin().await?;
-    relays::pin(tx.db()?, &owner.alias.domain, &offered, now).await?;
-    owner::confirm(tx.db()?, &binding, now).await?;
+    relays::pin(tx.db()?, &owner.alias.domain, &offered, now)?;
+    owner::confirm(tx.db()?, &binding, now)?;
     tx.commit().await?;
     let _ = fs::remove_file(mark);
     owner.registered = Some(now);
@@ -195,8 +195,8 @@ async fn rename(vault: &Vault, owner: &mut Owner, alias: Alias) -> Result<(), Cl
     owner.claim = owner.device.sign(&AliasClaim { alias: alias.clone(), account, created });
     owner.alias = alias;
     let mut tx = vault.begin().await?;
-    owner::forget(tx.db()?).await?;
-    owner::insert(tx.db()?, owner, created).await?;
+    owner::forget(tx.db()?)?;
+    owner::insert(tx.db()?, owner, created)?;
     Ok(tx.commit().await?)
 }
 
@@ -234,14 +234,14 @@ pub(crate) async fn register_again(
             error => error,
         })?;
     let mut tx = vault.begin().await?;
-    relays::pin(tx.db()?, &alias.domain, &offered, clock::now()).await?;
-    owner::bind_again(tx.db()?, &claim, &binding).await?;
-    owner::set_relay_url(tx.db()?, relay.url().as_str()).await?;
+    relays::pin(tx.db()?, &alias.domain, &offered, clock::now())?;
+    owner::bind_again(tx.db()?, &claim, &binding)?;
+    owner::set_relay_url(tx.db()?, relay.url().as_str())?;
     // The relay has lost these, too.
-    own_key_packages::forget_last_resorts(tx.db()?).await?;
-    contacts::tell_blocks_again(tx.db()?).await?;
+    own_key_packages::forget_last_resorts(tx.db()?)?;
+    contacts::tell_blocks_again(tx.db()?)?;
     // The relay may also have forgotten the relays of contacts. It learns of the rooms from them.
-    wanted_chains::want_one_of_each_relay(tx.db()?, &alias.domain).await?;
+    wanted_chains::want_one_of_each_relay(tx.db()?, &alias.domain)?;
     Ok(tx.commit().await?)
 }
 
@@ -257,7 +257,7 @@ pub(super) async fn submit(
     mark: Option<&Path>,
 ) -> Result<(Signed<Manifest>, Signed<AliasBinding>), ClientError> {
     let domain = &owner.alias.domain;
-    let pinned = relays::pinned(vault.read().await?.db()?, domain).await?;
+    let pinned = relays::pinned(vault.read().await?.db()?, domain)?;
     let (mut offered, mut manifest) = fetch_manifest(relay, doing, domain, pinned.as_ref()).await?;
     let chain: Chain = List::new(owner.account.now().chain().to_vec())
         .map_err(|fault| VaultError::Content(format!("this account's chain: {fault}")))?;
@@ -288,7 +288,7 @@ pub(super) async fn submit(
 /// Stores an account in an empty vault, as a backup without history would.
 pub(crate) async fn restore(vault: &Vault, alias: &Alias, account: Account) -> Result<(), ClientError> {
     let (now, mut tx) = (clock::now(), vault.begin().await?);
-    if owner::load(tx.db()?).await?.is_some() {
+    if owner::load(tx.db()?)?.is_some() {
         return Err(HistoryError::HasVault.into());
     }
     // The move replaces the keys and the claim.
@@ -297,8 +297,8 @@ pub(crate) async fn restore(vault: &Vault, alias: &Alias, account: Account) -> R
         recovery: None,
         ..new_owner(alias, &RelayUrl::default_for(&alias.domain)?)?
     };
-    owner::insert(tx.db()?, &owner, now).await?;
-    owner::enrol(tx.db()?, &NewDeviceKeys::generate(), &owner.account.now(), now).await?;
-    tables::settle(tx.db()?, now).await?;
+    owner::insert(tx.db()?, &owner, now)?;
+    owner::enrol(tx.db()?, &NewDeviceKeys::generate(), &owner.account.now(), now)?;
+    tables::settle(tx.db()?, now)?;
     Ok(tx.commit().await?)
 }

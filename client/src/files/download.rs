@@ -60,7 +60,7 @@ impl Download<'_> {
     /// Stores that the file was used, and whether it is complete.
     pub(crate) async fn put(&self, row: &BlobRow, complete: bool) -> Result<(), ClientError> {
         let mut tx = self.context.vault.begin().await?;
-        blobs::put(tx.db()?, row, complete, clock::now()).await?;
+        blobs::put(tx.db()?, row, complete, clock::now())?;
         Ok(tx.commit().await?)
     }
 
@@ -247,7 +247,7 @@ pub(crate) async fn is_available(
     file: &StoredFile,
     local: u64,
 ) -> Result<bool, ClientError> {
-    let others = members::relays_with(context.vault.read().await?.db()?, local).await?;
+    let others = members::relays_with(context.vault.read().await?.db()?, local)?;
     let download = Download { context, local: None, file, others };
     let Some(shape) = BlobShape::of_file(file.size) else { return Ok(false) };
     let ends = async {

@@ -18,7 +18,7 @@ pub(crate) async fn delete_unused(vault: &Vault) -> Result<(), ClientError> {
     delete_copies(vault).await?;
     let mut tx = vault.begin().await?;
     let recent = Millis(clock::now().0.saturating_sub(UNFINISHED_MS));
-    let unused = blobs::take_unused(tx.db()?, KEPT_BYTES, recent).await?;
+    let unused = blobs::take_unused(tx.db()?, KEPT_BYTES, recent)?;
     tx.commit().await?;
     if unused.is_empty() {
         return Ok(());
@@ -36,7 +36,7 @@ pub(crate) async fn delete_copies(vault: &Vault) -> Result<(), ClientError> {
             _ if entry.is_expired => false,
             // No message has the number 0. Such a folder has a file that is about to be sent.
             None | Some(0) => true,
-            Some(local) => copies::has_files(vault.read().await?.db()?, local).await?,
+            Some(local) => copies::has_files(vault.read().await?.db()?, local)?,
         };
         if !is_needed && let Err(error) = blocking(move || entry.delete()).await {
             tracing::warn!(%error, "a decrypted copy cannot be deleted");

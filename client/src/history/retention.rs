@@ -21,14 +21,14 @@ pub(crate) async fn delete_old(vault: &Vault) -> Result<u64, ClientError> {
     let mut tx = vault.begin().await?;
     // No relay has a message from before this time.
     let oldest = Millis(clock::now().0.saturating_sub(RETENTION_MS));
-    actions::forget_strays(tx.db()?, oldest).await?;
-    records::forget_expired(tx.db()?, oldest).await?;
-    import_parts::forget(tx.db()?, oldest).await?;
+    actions::forget_strays(tx.db()?, oldest)?;
+    records::forget_expired(tx.db()?, oldest)?;
+    import_parts::forget(tx.db()?, oldest)?;
     tx.commit().await?;
     let mut deleted = 0;
     for _ in 0..MAX_BATCHES {
         let mut tx = vault.begin().await?;
-        let batch = retention::delete_batch(tx.db()?, clock::now()).await?;
+        let batch = retention::delete_batch(tx.db()?, clock::now())?;
         tx.commit().await?;
         deleted += batch;
         if batch < u64::from(retention::BATCH) {
@@ -44,7 +44,7 @@ pub(crate) async fn delete_expired(vault: &Vault) -> Result<Vec<u64>, ClientErro
     let mut gone = Vec::new();
     for _ in 0..MAX_BATCHES {
         let mut tx = vault.begin().await?;
-        let batch = expiry::delete_batch(tx.db()?, clock::now()).await?;
+        let batch = expiry::delete_batch(tx.db()?, clock::now())?;
         tx.commit().await?;
         let last = batch.len() < expiry::BATCH as usize;
         gone.extend(batch);

@@ -51,13 +51,13 @@ pub(crate) async fn distrust_reason(
     domain: &Domain,
     account: &AccountId,
 ) -> Result<Option<String>, ClientError> {
-    let before = comparisons::find(context.vault.read().await?.db()?, domain).await?;
+    let before = comparisons::find(context.vault.read().await?.db()?, domain)?;
     if before.is_none_or(|before| before.outcome == Outcome::Different && before.due <= clock::now()) {
         compare(context, domain, FIRST_CONTACT_TIMEOUT).await?;
     }
     let mut reader = context.vault.read().await?;
-    let compared = comparisons::find(reader.db()?, domain).await?;
-    let verified = records::find(reader.db()?, &records::verified(account)).await?;
+    let compared = comparisons::find(reader.db()?, domain)?;
+    let verified = records::find(reader.db()?, &records::verified(account))?;
     let doubted = compared.is_some_and(|compared| compared.outcome == Outcome::Different)
         && verified.is_none_or(|record| record.value.is_none());
     Ok(doubted.then(|| reason(domain)))
@@ -65,7 +65,7 @@ pub(crate) async fn distrust_reason(
 
 /// Compares a domain now, unless an earlier comparison succeeded.
 pub(crate) async fn refresh(context: &Context, domain: &Domain) -> Result<(), ClientError> {
-    let before = comparisons::find(context.vault.read().await?.db()?, domain).await?;
+    let before = comparisons::find(context.vault.read().await?.db()?, domain)?;
     match before {
         Some(Comparison { outcome: Outcome::Same, .. }) => Ok(()),
         _ => compare(context, domain, FIRST_CONTACT_TIMEOUT).await,
@@ -74,27 +74,27 @@ pub(crate) async fn refresh(context: &Context, domain: &Domain) -> Result<(), Cl
 
 /// Compares all domains of contacts that are due, each for at most `limit`.
 pub(crate) async fn compare_due(context: &Context, limit: Duration) -> Result<(), ClientError> {
-    let due = comparisons::due(context.vault.read().await?.db()?, clock::now()).await?;
+    let due = comparisons::due(context.vault.read().await?.db()?, clock::now())?;
     let asked = due.into_iter().map(|domain| async move { compare(context, &domain, limit).await });
     // All are completed before the first error returns: one that holds the vault must not wait for
     // another.
     let compared: Vec<_> = stream::iter(asked).buffer_unordered(AT_ONCE).collect().await;
     compared.into_iter().collect::<Result<(), _>>()?;
-    let different = comparisons::different(context.vault.read().await?.db()?).await?;
+    let different = comparisons::different(context.vault.read().await?.db()?)?;
     if different.is_empty() {
         return Ok(());
     }
     let mut tx = context.vault.begin().await?;
     for domain in different {
         // New messages may have been queued since the comparison.
-        comparisons::explain(tx.db()?, &domain, &reason(&domain), true).await?;
+        comparisons::explain(tx.db()?, &domain, &reason(&domain), true)?;
     }
     Ok(tx.commit().await?)
 }
 
 /// Returns the time until the next comparison that was not due yet when the pass began.
 pub(crate) async fn next_due(context: &Context, began: Millis) -> Result<Option<Duration>, ClientError> {
-    let due = comparisons::next_due(context.vault.read().await?.db()?, began).await?;
+    let due = comparisons::next_due(context.vault.read().await?.db()?, began)?;
     Ok(due.map(|due| Duration::from_millis(due.0.saturating_sub(clock::now().0)).max(MIN_WAIT)))
 }
 
@@ -104,7 +104,7 @@ pub(crate) async fn warnings(
     context: &Context,
     told: &mut BTreeSet<Domain>,
 ) -> Result<Vec<Notice>, ClientError> {
-    let different = comparisons::different(context.vault.read().await?.db()?).await?;
+    let different = comparisons::different(context.vault.read().await?.db()?)?;
     told.retain(|domain| different.contains(domain));
     let news = different.into_iter().filter(|domain| told.insert(domain.clone()));
     Ok(news
@@ -144,7 +144,7 @@ async fn compare(context: &Context, domain: &Domain, limit: Duration) -> Result<
         Err(why) => DomainCheck::NoAnswer(why),
     };
     let mut tx = context.vault.begin().await?;
-    let before = comparisons::find(tx.db()?, domain).await?;
+    let before = comparisons::find(tx.db()?, domain)?;
     let now = clock::now();
     let comparison = match checked {
         DomainCheck::Same => Comparison { outcome: Outcome::Same, failures: 0, due: Millis(0) },
@@ -163,8 +163,8 @@ async fn compare(context: &Context, domain: &Domain, limit: Duration) -> Result<
             Comparison { outcome, failures: failures.saturating_add(1), due: now.after(wait) }
         }
     };
-    comparisons::put(tx.db()?, domain, &comparison).await?;
-    comparisons::explain(tx.db()?, domain, &reason(domain), comparison.outcome == Outcome::Different).await?;
+    comparisons::put(tx.db()?, domain, &comparison)?;
+    comparisons::explain(tx.db()?, domain, &reason(domain), comparison.outcome == Outcome::Different)?;
     tx.commit().await?;
     if before.is_some_and(|before| before.outcome != comparison.outcome) {
         // Withheld messages may be sent now.

@@ -13,12 +13,12 @@ use posthouse_spec::manifest::Manifest;
 use posthouse_spec::room::{Decided, Decision};
 use posthouse_spec::{Domain, ManifestSeq, Signed};
 use reqwest::Method;
+use rusqlite::Connection;
 
 use crate::clock;
 use crate::connection::Relay;
 use crate::context::Context;
 use crate::error::{ClientError, VaultError};
-use crate::vault::db::sql::SqliteConnection;
 use crate::vault::people::relays;
 
 /// Maximum number of links that are fetched for one manifest. A relay that changes its keys daily
@@ -37,8 +37,8 @@ pub(crate) enum SignatureCheck {
 }
 
 /// Checks the signature of a decision with the stored manifests of its hub.
-pub(crate) async fn check_decision(
-    db: &mut SqliteConnection,
+pub(crate) fn check_decision(
+    db: &Connection,
     hub: &Verified<Manifest>,
     decided: &Decided,
 ) -> Result<SignatureCheck, ClientError> {
@@ -54,7 +54,7 @@ pub(crate) async fn check_decision(
     if named == ManifestSeq(0) {
         return Ok(SignatureCheck::Bad(fault.to_string()));
     }
-    let Some(at) = stored_manifest(db, &hub.domain, named).await? else {
+    let Some(at) = stored_manifest(db, &hub.domain, named)? else {
         return Ok(SignatureCheck::NeedsManifest);
     };
     Ok(match check_decided(decided, &at.ordering) {
@@ -63,12 +63,12 @@ pub(crate) async fn check_decision(
     })
 }
 
-async fn stored_manifest(
-    db: &mut SqliteConnection,
+fn stored_manifest(
+    db: &Connection,
     domain: &Domain,
     seq: ManifestSeq,
 ) -> Result<Option<Verified<Manifest>>, ClientError> {
-    let Some(link) = relays::link_from(db, domain, seq).await? else { return Ok(None) };
+    let Some(link) = relays::link_from(db, domain, seq)? else { return Ok(None) };
     Ok(Some(verified(domain, &link)?).filter(|link| link.stands_for(seq)))
 }
 
@@ -163,11 +163,11 @@ async fn pin_if_valid(
     manifest: &Signed<Manifest>,
 ) -> Result<Result<Verified<Manifest>, (ManifestSeq, ManifestFault)>, ClientError> {
     let mut tx = context.vault.begin().await?;
-    let pinned = relays::pinned(tx.db()?, domain).await?;
+    let pinned = relays::pinned(tx.db()?, domain)?;
     let taken = match follow(domain, pinned.as_ref(), manifest) {
         Ok(verified) => {
             if pinned.as_ref() != Some(manifest) {
-                relays::pin(tx.db()?, domain, manifest, clock::now()).await?;
+                relays::pin(tx.db()?, domain, manifest, clock::now())?;
             }
             Ok(verified)
         }
@@ -191,7 +191,7 @@ pub(crate) async fn ensure_manifest(
     if seq >= newest.seq || seq == ManifestSeq(0) {
         return Ok(());
     }
-    let from = relays::link_from(context.vault.read().await?.db()?, domain, seq).await?;
+    let from = relays::link_from(context.vault.read().await?.db()?, domain, seq)?;
     let mut later = from.map(|link| verified(domain, &link)).transpose()?.unwrap_or_else(|| newest.clone());
     for _ in 0..=MAX_FETCHED_LINKS {
         if later.stands_for(seq) {
@@ -200,7 +200,7 @@ pub(crate) async fn ensure_manifest(
         let link = fetch_link(context, domain, later.previous_seq()).await?;
         later = precedes(domain, &later, &link).map_err(|fault| untrusted(domain, &fault))?;
         let mut tx = context.vault.begin().await?;
-        relays::keep(tx.db()?, domain, &link).await?;
+        relays::keep(tx.db()?, domain, &link)?;
         tx.commit().await?;
     }
     Err(untrusted(domain, &"it has changed its keys too often since then"))

@@ -14,6 +14,7 @@ use posthouse_spec::manifest::Manifest;
 use posthouse_spec::room::Decided;
 use posthouse_spec::{AccountId, Alias, Domain, Millis, Signed};
 use reqwest::Method;
+use rusqlite::Connection;
 
 use super::manifest_chain::{follow_relay, verified};
 use super::{chains, manifest_chain};
@@ -22,7 +23,6 @@ use crate::context::Context;
 use crate::error::ClientError;
 use crate::model::moving::ChatNotice;
 use crate::vault::account::owner::Owner;
-use crate::vault::db::sql::SqliteConnection;
 use crate::vault::delivery::sent_counts;
 use crate::vault::people::account_news::AccountNews;
 use crate::vault::people::contacts::Contact;
@@ -39,11 +39,11 @@ const FORMER_HOME_TIMEOUT: Duration = Duration::from_secs(5);
 const NOTHING: Option<&()> = None;
 
 /// Returns the pinned manifest of a relay.
-pub(crate) async fn pinned_relay(
-    db: &mut SqliteConnection,
+pub(crate) fn pinned_relay(
+    db: &Connection,
     domain: &Domain,
 ) -> Result<Option<Verified<Manifest>>, ClientError> {
-    let Some(manifest) = relays::pinned(db, domain).await? else { return Ok(None) };
+    let Some(manifest) = relays::pinned(db, domain)? else { return Ok(None) };
     Ok(Some(verified(domain, &manifest)?))
 }
 
@@ -58,7 +58,7 @@ pub(crate) async fn ask_relay(context: &Context, domain: &Domain) -> Result<Veri
         .read()
         .map_err(|fault| context.relay.wrong(&doing, &format!("the manifest of {domain}: {fault}")))?;
     // After a restore, this account's relay has an outdated manifest until it reaches the other relay again.
-    let pinned = pinned_relay(context.vault.read().await?.db()?, domain).await?;
+    let pinned = pinned_relay(context.vault.read().await?.db()?, domain)?;
     if *domain != context.owner.alias.domain
         && let Some(pinned) = pinned
         && manifest.peek().is_ok_and(|told| told.seq < pinned.seq)
@@ -71,7 +71,7 @@ pub(crate) async fn ask_relay(context: &Context, domain: &Domain) -> Result<Veri
 /// Returns the manifest of a relay: the pinned one if there is one, otherwise from this account's
 /// relay.
 pub(crate) async fn relay(context: &Context, domain: &Domain) -> Result<Verified<Manifest>, ClientError> {
-    let pinned = pinned_relay(context.vault.read().await?.db()?, domain).await?;
+    let pinned = pinned_relay(context.vault.read().await?.db()?, domain)?;
     match pinned {
         Some(manifest) => Ok(manifest),
         None => ask_relay(context, domain).await,
@@ -106,7 +106,7 @@ async fn explain_unknown_relay<T>(
 ) -> Result<T, ClientError> {
     match answer {
         Err(ClientError::Refused { doing, reason: reason @ Refusal::UnknownRelay, detail }) => {
-            let known = relays::pinned(context.vault.read().await?.db()?, domain).await?.is_some();
+            let known = relays::pinned(context.vault.read().await?.db()?, domain)?.is_some();
             let misspelt = || format!("there is no relay at {domain}: check the spelling");
             Err(ClientError::Refused { doing, reason, detail: if known { detail } else { misspelt() } })
         }
@@ -117,7 +117,7 @@ async fn explain_unknown_relay<T>(
 /// Fetches the account of an alias and checks every part of the response. [`update_contact`] then
 /// compares it with the pinned account. If the account has moved, the result has its new alias.
 pub(crate) async fn look_up(context: &Context, alias: &Alias) -> Result<KnownAccount, ClientError> {
-    let current = former_aliases::resolve(context.vault.read().await?.db()?, alias).await?;
+    let current = former_aliases::resolve(context.vault.read().await?.db()?, alias)?;
     let error = match look_up_current(context, &current).await {
         Err(error)
             if current != *alias
@@ -128,9 +128,9 @@ pub(crate) async fn look_up(context: &Context, alias: &Alias) -> Result<KnownAcc
         found => return found,
     };
     // The account may have come back from a relay that is gone. It is fetched by id: the alias may be somebody else's by now.
-    let pinned = contacts::by_alias(context.vault.read().await?.db()?, &current).await?;
+    let pinned = contacts::by_alias(context.vault.read().await?.db()?, &current)?;
     let Some(Contact { account, .. }) = pinned else { return Err(error) };
-    let mut homes = former_aliases::homes(context.vault.read().await?.db()?, &account).await?;
+    let mut homes = former_aliases::homes(context.vault.read().await?.db()?, &account)?;
     homes.remove(&current.domain);
     for home in homes {
         if let Ok(FoundAccount { known, deleted: None }) = find_account(context, &account.id(), &home).await
@@ -157,7 +157,7 @@ async fn look_up_current(context: &Context, alias: &Alias) -> Result<KnownAccoun
         Whereabouts::Here(known) => known.account.id(),
         Whereabouts::Left(id, _) => *id,
     };
-    if contact_links::contradicts(context.vault.read().await?.db()?, alias, &id).await? {
+    if contact_links::contradicts(context.vault.read().await?.db()?, alias, &id)? {
         return Err(untrusted(contact_links::OTHER_ACCOUNT.to_owned()));
     }
     let home = match found {
@@ -173,12 +173,12 @@ async fn look_up_current(context: &Context, alias: &Alias) -> Result<KnownAccoun
     };
     let known = find_account(context, &id, &home).await?.known;
     let mut tx = context.vault.begin().await?;
-    if contacts::named(tx.db()?, alias).await?.is_some_and(|(pinned, _)| pinned != id) {
+    if contacts::named(tx.db()?, alias)?.is_some_and(|(pinned, _)| pinned != id) {
         return Err(ClientError::AccountChanged(alias.clone()));
     }
-    let stored = update_contact(tx.db()?, &known).await;
+    let stored = update_contact(tx.db()?, &known);
     if stored.is_ok() {
-        former_aliases::put(tx.db()?, &id, alias, &known.alias).await?;
+        former_aliases::put(tx.db()?, &id, alias, &known.alias)?;
     }
     tx.commit().await?;
     stored.map(|()| known)
@@ -193,8 +193,8 @@ async fn tell_suspension(
 ) -> Result<(), ClientError> {
     let Some(since) = record.suspended else { return Ok(()) };
     let mut tx = context.vault.begin().await?;
-    if is_named || room::direct(tx.db()?, &account).await?.is_some() {
-        account_news::warn(tx.db()?, account, ChatNotice::NotInUse { account, since }).await?;
+    if is_named || room::direct(tx.db()?, &account)?.is_some() {
+        account_news::warn(tx.db()?, account, ChatNotice::NotInUse { account, since })?;
     }
     Ok(tx.commit().await?)
 }
@@ -228,7 +228,7 @@ async fn read_record(
     let pinned = if id == context.owner.account.id() {
         Some(Account::clone(&context.owner.account.now()))
     } else {
-        contacts::by_account(context.vault.read().await?.db()?, &id).await?.map(|contact| contact.account)
+        contacts::by_account(context.vault.read().await?.db()?, &id)?.map(|contact| contact.account)
     };
     if id != context.owner.account.id() {
         Box::pin(note_standing(context, record, &alias.domain, &fetched)).await?;
@@ -243,8 +243,7 @@ async fn read_record(
     if rank == Some(Preference::PinnedWins) {
         // Two devices have moved the account at once. The one at this relay may not know.
         let mut tx = context.vault.begin().await?;
-        account_news::push(tx.db()?, &AccountNews { account: id, notice: None, stale: Some(alias.domain) })
-            .await?;
+        account_news::push(tx.db()?, &AccountNews { account: id, notice: None, stale: Some(alias.domain) })?;
         tx.commit().await?;
     }
     Ok(Whereabouts::Left(id, best.home().clone()))
@@ -260,13 +259,13 @@ async fn note_standing(
 ) -> Result<(), ClientError> {
     let id = fetched.id();
     let mut reader = context.vault.read().await?;
-    let known = contacts::alias_and_standing(reader.db()?, &id).await?.0;
+    let known = contacts::alias_and_standing(reader.db()?, &id)?.0;
     let home = match known {
         Some(alias) => alias.domain,
         // This device may have been away since the member joined.
-        None => members::any_home(reader.db()?, &id).await?.unwrap_or_else(|| fetched.home().clone()),
+        None => members::any_home(reader.db()?, &id)?.unwrap_or_else(|| fetched.home().clone()),
     };
-    let was_suspended = suspensions::relay(reader.db()?, &id).await?.as_ref() == Some(&home);
+    let was_suspended = suspensions::relay(reader.db()?, &id)?.as_ref() == Some(&home);
     drop(reader);
     let is_suspended = if *relay == home {
         record.suspended.is_some()
@@ -277,7 +276,7 @@ async fn note_standing(
     };
     if is_suspended != was_suspended {
         let mut tx = context.vault.begin().await?;
-        suspensions::set(tx.db()?, &id, &home, is_suspended).await?;
+        suspensions::set(tx.db()?, &id, &home, is_suspended)?;
         tx.commit().await?;
     }
     Ok(())
@@ -358,7 +357,7 @@ pub(crate) async fn refresh_member(
 ) -> Result<Account, ClientError> {
     let known = find_account(context, account, home).await?.known;
     let mut tx = context.vault.begin().await?;
-    let stored = update_member(tx.db()?, &known).await;
+    let stored = update_member(tx.db()?, &known);
     tx.commit().await?;
     stored.map(|()| known.account)
 }
@@ -366,25 +365,21 @@ pub(crate) async fn refresh_member(
 /// Stores the account of a room member. Membership in a room never changes which account an alias
 /// stands for: if the alias is pinned to another account, the member is stored without an alias; if
 /// the member already has another alias at its home relay, that one stays.
-pub(crate) async fn update_member(
-    db: &mut SqliteConnection,
-    known: &KnownAccount,
-) -> Result<(), ClientError> {
-    let before = contacts::by_account(&mut *db, &known.account.id()).await?;
+pub(crate) fn update_member(db: &Connection, known: &KnownAccount) -> Result<(), ClientError> {
+    let before = contacts::by_account(db, &known.account.id())?;
     let named = before.as_ref().and_then(|before| before.alias.as_ref());
     if named.is_some_and(|named| *named != known.alias && named.domain == *known.account.home()) {
-        return store_chain(db, before.as_ref(), known).await.map(drop);
+        return store_chain(db, before.as_ref(), known).map(drop);
     }
-    match update_contact(&mut *db, known).await {
+    match update_contact(db, known) {
         Err(ClientError::AccountChanged(_)) => {
             account_news::warn(
                 db,
                 known.account.id(),
                 ChatNotice::AddressTwice { alias: known.alias.clone() },
-            )
-            .await?;
-            store_chain(db, before.as_ref(), known).await?;
-            Ok(contacts::learn_without_alias(db, known, clock::now()).await?)
+            )?;
+            store_chain(db, before.as_ref(), known)?;
+            Ok(contacts::learn_without_alias(db, known, clock::now())?)
         }
         met => met,
     }
@@ -395,53 +390,45 @@ pub(crate) async fn update_member(
 /// # Errors
 /// [`ClientError::AccountChanged`] if the alias is pinned to another account. The new account is
 /// recorded as a newcomer; the caller must commit the transaction.
-pub(crate) async fn update_contact(
-    db: &mut SqliteConnection,
-    known: &KnownAccount,
-) -> Result<(), ClientError> {
+pub(crate) fn update_contact(db: &Connection, known: &KnownAccount) -> Result<(), ClientError> {
     let now = clock::now();
-    if let Some(pinned) = contacts::by_alias(&mut *db, &known.alias).await?
+    if let Some(pinned) = contacts::by_alias(db, &known.alias)?
         && pinned.account.id() != known.account.id()
     {
-        contacts::put_newcomer(db, known, now).await?;
+        contacts::put_newcomer(db, known, now)?;
         return Err(ClientError::AccountChanged(known.alias.clone()));
     }
-    if contact_links::contradicts(db, &known.alias, &known.account.id()).await? {
+    if contact_links::contradicts(db, &known.alias, &known.account.id())? {
         return Err(ClientError::AccountChanged(known.alias.clone()));
     }
-    let before = contacts::by_account(&mut *db, &known.account.id()).await?;
-    if !store_chain(db, before.as_ref(), known).await? {
+    let before = contacts::by_account(db, &known.account.id())?;
+    if !store_chain(db, before.as_ref(), known)? {
         return Ok(());
     }
     if let Some(from) =
         before.and_then(|before| before.alias).filter(|from| from.domain != known.alias.domain)
     {
         let (account, to) = (known.account.id(), known.alias.clone());
-        colleagues::remove(db, &account).await?;
-        if suspensions::relay(db, &account).await?.as_ref() == Some(&from.domain) {
+        colleagues::remove(db, &account)?;
+        if suspensions::relay(db, &account)?.as_ref() == Some(&from.domain) {
             // The former address, and what was written to it, belong to the organisation.
-            sent_counts::remove_audience(db, None, &known.account).await?;
+            sent_counts::remove_audience(db, None, &known.account)?;
         } else {
-            former_aliases::put(db, &account, &from, &to).await?;
+            former_aliases::put(db, &account, &from, &to)?;
         }
         account_news::push(
             db,
             &AccountNews { account, notice: Some(ChatNotice::AccountMoved { from, to }), stale: None },
-        )
-        .await?;
+        )?;
     }
-    contacts::learn(db, known, now).await?;
+    contacts::learn(db, known, now)?;
     Ok(())
 }
 
 /// Stores the found chain of a known account if it is the better one. Returns whether its alias is at the account's home.
-async fn store_chain(
-    db: &mut SqliteConnection,
-    before: Option<&Contact>,
-    known: &KnownAccount,
-) -> Result<bool, ClientError> {
+fn store_chain(db: &Connection, before: Option<&Contact>, known: &KnownAccount) -> Result<bool, ClientError> {
     let Some(before) = before else { return Ok(true) };
-    let rank = chains::store(db, &before.account, &known.account).await?;
+    let rank = chains::store(db, &before.account, &known.account)?;
     if rank == Preference::Undecided {
         let why =
             "their account has two histories that contradict each other; ask them which devices are theirs";
@@ -451,12 +438,8 @@ async fn store_chain(
 }
 
 /// Stores a better chain of this account.
-pub(crate) async fn update_own_account(
-    db: &mut SqliteConnection,
-    owner: &Owner,
-    found: &Account,
-) -> Result<(), ClientError> {
-    if chains::store_own(db, owner, found).await? == Preference::Undecided {
+pub(crate) fn update_own_account(db: &Connection, owner: &Owner, found: &Account) -> Result<(), ClientError> {
+    if chains::store_own(db, owner, found)? == Preference::Undecided {
         return Err(ClientError::UntrustedAccount {
             alias: owner.alias.clone(),
             why: "your own account has two histories that contradict each other: somebody else may \
@@ -475,7 +458,7 @@ pub(crate) async fn refresh_own(context: &Context) -> Result<(), ClientError> {
     let owner = &context.owner;
     let found = find_account(context, &owner.account.id(), &owner.alias.domain).await?;
     let mut tx = context.vault.begin().await?;
-    let rank = chains::store_own(tx.db()?, owner, &found.known.account).await?;
+    let rank = chains::store_own(tx.db()?, owner, &found.known.account)?;
     tx.commit().await?;
     if rank.takes_other() {
         context.signals.want_work();

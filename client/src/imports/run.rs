@@ -5,6 +5,7 @@ use std::io;
 use std::time::Duration;
 
 use posthouse_import::{Attachment, Record};
+use posthouse_runtime::task::pause;
 use posthouse_runtime::time::Instant;
 use posthouse_spec::RoomId;
 
@@ -59,9 +60,9 @@ pub(crate) async fn import(
 
 /// Deletes the messages and files of removed imports and cleared chats.
 pub(crate) async fn remove_pending(context: &Context) -> Result<(), ClientError> {
-    while imported::any_removed(context.vault.read().await?.db()?).await? {
+    while imported::any_removed(context.vault.read().await?.db()?)? {
         let mut tx = context.vault.begin().await?;
-        imported::remove_some(tx.db()?).await?;
+        imported::remove_some(tx.database()).await?;
         tx.commit().await?;
         delete_unused(&context.vault).await?;
     }
@@ -93,7 +94,7 @@ impl<'a> Run<'a> {
         total: u64,
     ) -> Result<Self, ClientError> {
         let (program, now) = (export.program().to_owned(), context.signals.correct_time(clock::now()));
-        let earlier = imported::list(context.vault.read().await?.db()?).await?;
+        let earlier = imported::list(context.vault.read().await?.db()?)?;
         let continued = earlier
             .into_iter()
             .find(|it| !it.complete && it.name == export.name && it.program == program)
@@ -122,7 +123,7 @@ impl<'a> Run<'a> {
 
     async fn add(&mut self, mut message: ForeignMessage, files: Vec<Attachment>) -> Result<(), ClientError> {
         let (count, mut all) = (files.len(), Vec::new());
-        if count > 0 && imported::is_new(self.context.vault.read().await?.db()?, &message, count).await? {
+        if count > 0 && imported::is_new(self.context.vault.read().await?.db()?, &message, count)? {
             for file in files {
                 if let Some((stored, sealed)) =
                     files::encrypt(self.context, self.export.export.clone(), file.clone(), count).await?
@@ -147,14 +148,15 @@ impl<'a> Run<'a> {
             (self.context, &self.common.origin.import, clock::now());
         let mut tx = vault.begin().await?;
         let db = tx.db()?;
-        if imported::is_removed(db, import).await? {
+        if imported::is_removed(db, import)? {
             return Err(interrupted(self.export, "the import was removed meanwhile"));
         }
         let is_shared = owner.account.now().devices().len() > 1;
         let (mut kept, mut changed, mut has_own) = (Vec::new(), BTreeSet::new(), false);
         for (mut message, files) in self.batch.drain(..) {
+            pause().await;
             message.imported = self.context.signals.correct_time(now);
-            let Some(stored) = imported::store(db, owner, &message).await? else {
+            let Some(stored) = imported::store(db, owner, &message)? else {
                 self.outcome.known += 1;
                 continue;
             };
@@ -162,27 +164,27 @@ impl<'a> Run<'a> {
             has_own |= !stored.was_here;
             changed.insert(message.place.id());
             if is_shared {
-                import_parts::queue(db, stored.local).await?;
+                import_parts::queue(db, stored.local)?;
             }
             for file in files {
-                blobs::put(db, &file.blob, true, now).await?;
+                blobs::put(db, &file.blob, true, now)?;
                 kept.push(file.written);
             }
         }
         self.changed.extend(&changed);
         for chat in if is_last { &self.changed } else { &changed } {
-            records::clear(db, &format!("removed/{}", hex::encode(chat)), now).await?;
-            chat_log::note_import(db, chat, is_last).await?;
+            records::clear(db, &format!("removed/{}", hex::encode(chat)), now)?;
+            chat_log::note_import(db, chat, is_last)?;
         }
         // An import that only completes messages is not listed: its removal would delete nothing.
         if self.outcome.import.as_ref().map_or(has_own, |_| is_last) {
             self.record.complete = is_last;
-            imported::set_record(db, import, &self.record, now).await?;
+            imported::set_record(db, import, &self.record, now)?;
             self.outcome.import = Some(import.clone());
         }
         if self.outcome.import.is_some() {
             for (chat, key) in self.chosen.drain(..) {
-                choices::set(db, &chat, import, &key, now).await?;
+                choices::set(db, &chat, import, &key, now)?;
             }
         }
         // A commit goes on if this future is dropped.

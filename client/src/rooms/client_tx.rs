@@ -115,10 +115,7 @@ impl<'a> ClientTx<'a> {
     }
 
     /// Stores the id of a message that is not shown. Returns `None` if it was received before.
-    pub(crate) async fn note_control(
-        &mut self,
-        message: &Unattributed,
-    ) -> Result<Option<MessageId>, ClientError> {
+    pub(crate) fn note_control(&mut self, message: &Unattributed) -> Result<Option<MessageId>, ClientError> {
         let id = message_id(&message.account, &message.room, &message.content);
         let control = ControlMessage {
             room: &message.room,
@@ -128,41 +125,36 @@ impl<'a> ClientTx<'a> {
             body_hash: &message.body_hash,
         };
         let now = self.now;
-        Ok(system_messages::note_control(self.vault.db()?, &control, now).await?.then_some(id))
+        Ok(system_messages::note_control(self.vault.db()?, &control, now)?.then_some(id))
     }
 
     /// Queues content that only clients read, for exactly this room. Returns its local number.
-    pub(crate) async fn queue_control(&mut self, room: &RoomId, content: &[u8]) -> Result<u64, ClientError> {
+    pub(crate) fn queue_control(&mut self, room: &RoomId, content: &[u8]) -> Result<u64, ClientError> {
         let local = system_messages::insert_control(
             self.vault.db()?,
             room,
             &self.owner.account.id(),
             content,
             self.now,
-        )
-        .await?;
-        outbox::intend_for_room(self.vault.db()?, local).await?;
+        )?;
+        outbox::intend_for_room(self.vault.db()?, local)?;
         Ok(local)
     }
 
     /// Queues a request or a statement for the clients in a room.
-    pub(crate) async fn tell(&mut self, room: &RoomId, unread: &Unread) -> Result<(), ClientError> {
-        self.tell_as_of(room, unread, self.time()).await.map(drop)
+    pub(crate) fn tell(&mut self, room: &RoomId, unread: &Unread) -> Result<(), ClientError> {
+        self.tell_as_of(room, unread, self.time()).map(drop)
     }
 
     /// Queues a statement about members. It does not wait while a removed person is in the room, because the answer may be that they
     /// were added again.
-    pub(crate) async fn tell_of_members(
-        &mut self,
-        room: &RoomId,
-        unread: &Unread,
-    ) -> Result<(), ClientError> {
-        let local = self.tell_as_of(room, unread, self.time()).await?;
-        Ok(outbox::send_despite_removals(self.vault.db()?, local).await?)
+    pub(crate) fn tell_of_members(&mut self, room: &RoomId, unread: &Unread) -> Result<(), ClientError> {
+        let local = self.tell_as_of(room, unread, self.time())?;
+        Ok(outbox::send_despite_removals(self.vault.db()?, local)?)
     }
 
     /// Queues a statement about a decision of an earlier time. Returns its local number.
-    pub(crate) async fn tell_as_of(
+    pub(crate) fn tell_as_of(
         &mut self,
         room: &RoomId,
         unread: &Unread,
@@ -170,7 +162,7 @@ impl<'a> ClientTx<'a> {
     ) -> Result<u64, ClientError> {
         let content = MimiContent::unread(rand::random(), unread)
             .with_extras(&Extras { written: Some(time), ..Extras::default() });
-        self.queue_control(room, &content.to_cbor()).await
+        self.queue_control(room, &content.to_cbor())
     }
 
     /// Reports a notice to the user after the commit.
@@ -180,8 +172,8 @@ impl<'a> ClientTx<'a> {
     }
 
     /// Reports a stored message after the commit.
-    pub(crate) async fn emit_message(&mut self, local: u64) -> Result<(), VaultError> {
-        if let Some(message) = message::by_local(self.vault.db()?, local).await? {
+    pub(crate) fn emit_message(&mut self, local: u64) -> Result<(), VaultError> {
+        if let Some(message) = message::by_local(self.vault.db()?, local)? {
             self.emit(Event::Message(Box::new(message)));
         }
         Ok(())
@@ -189,51 +181,48 @@ impl<'a> ClientTx<'a> {
 
     /// Defers an item. Returns `false` if a message or an invitation exceeds the limits. All other items are rare
     /// and necessary for the room, so they have no limit.
-    pub(crate) async fn defer(&mut self, room: &RoomId, item: &Delivery) -> Result<bool, ClientError> {
+    pub(crate) fn defer(&mut self, room: &RoomId, item: &Delivery) -> Result<bool, ClientError> {
         let load = match self.loads.get(room) {
             Some(load) => *load,
-            None => deferred::load(self.vault.db()?, room).await?,
+            None => deferred::load(self.vault.db()?, room)?,
         };
         let full = load.items >= MAX_HELD_ITEMS || load.bytes >= MAX_HELD_BYTES;
         if full && let Delivery::Message(_) | Delivery::Welcome(_) = item {
             return Ok(false);
         }
-        let bytes = deferred::push(self.vault.db()?, room, item).await?;
+        let bytes = deferred::push(self.vault.db()?, room, item)?;
         self.loads.insert(*room, QueueLoad { items: load.items + 1, bytes: load.bytes + bytes });
         Ok(true)
     }
 
     /// Defers an item for an unknown room, whose invitation may be late. If it does not come, this device asks for another one.
-    pub(crate) async fn defer_unknown(&mut self, room: &RoomId, item: &Delivery) -> Result<(), ClientError> {
-        if deferred::count_unknown(self.vault.db()?).await? < MAX_STRAYS {
-            deferred::push(self.vault.db()?, room, item).await?;
+    pub(crate) fn defer_unknown(&mut self, room: &RoomId, item: &Delivery) -> Result<(), ClientError> {
+        if deferred::count_unknown(self.vault.db()?)? < MAX_STRAYS {
+            deferred::push(self.vault.db()?, room, item)?;
         }
-        self.compare_rooms_soon().await
+        self.compare_rooms_soon()
     }
 
     /// Lets the sync compare this device's rooms with the relay's rosters.
-    pub(crate) async fn compare_rooms_soon(&mut self) -> Result<(), ClientError> {
+    pub(crate) fn compare_rooms_soon(&mut self) -> Result<(), ClientError> {
         let due = self.now.after(COMPARE_DELAY_MS);
         self.work = true;
-        Ok(roster_checks::hasten(self.vault.db()?, due).await?)
+        Ok(roster_checks::hasten(self.vault.db()?, due)?)
     }
 
     /// Returns an account, as far as its chain is known here.
-    pub(crate) async fn account_of(
-        &mut self,
-        account: &AccountId,
-    ) -> Result<Option<Arc<Account>>, ClientError> {
+    pub(crate) fn account_of(&mut self, account: &AccountId) -> Result<Option<Arc<Account>>, ClientError> {
         if *account == self.owner.account.id() {
             return Ok(Some(self.owner.account.now()));
         }
-        Ok(self.vault.account(account).await?)
+        Ok(self.vault.account(account)?)
     }
 
     /// Commits the transaction. Returns the events to report, and whether there is work.
     pub(crate) async fn commit(mut self) -> Result<(Vec<Event>, bool), VaultError> {
         for event in &mut self.events {
             if let Event::Notice(Notice { room: Some(room), .. }) = event {
-                *room = room::chat_id(self.vault.db()?, room).await?;
+                *room = room::chat_id(self.vault.db()?, room)?;
             }
         }
         self.vault.commit().await?;

@@ -21,75 +21,75 @@ use crate::vault::rooms::{
 };
 
 /// Closes a room. Its history is kept.
-pub(crate) async fn close(
+pub(crate) fn close(
     tx: &mut ClientTx<'_>,
     room: &mut RoomRow,
     state: RoomState,
     reason: &str,
 ) -> Result<(), ClientError> {
     let id = room.room;
-    room::set_state(tx.vault.db()?, &id, state, Some(reason)).await?;
+    room::set_state(tx.vault.db()?, &id, state, Some(reason))?;
     (room.state, room.reason) = (state, Some(reason.to_owned()));
-    own_commits::remove(tx.vault.db()?, &id).await?;
-    members::clear_leaving(tx.vault.db()?, &id).await?;
-    room::remove_unpublished(tx.vault.db()?, &id).await?;
+    own_commits::remove(tx.vault.db()?, &id)?;
+    members::clear_leaving(tx.vault.db()?, &id)?;
+    room::remove_unpublished(tx.vault.db()?, &id)?;
     if state == RoomState::Left {
         // The leave claim names this device's leaf key. A last-resort key package would bring the
         // same key back into the room.
-        own_key_packages::forget_last_resorts(tx.vault.db()?).await?;
+        own_key_packages::forget_last_resorts(tx.vault.db()?)?;
     }
     if state == RoomState::Removed && room.is_group() {
         // A later invitation is ignored if it arrives before the removal.
-        tx.compare_rooms_soon().await?;
+        tx.compare_rooms_soon()?;
     }
     if room.is_over() && room.is_current() {
         let own = tx.owner.account.id();
-        members::remove(tx.vault.db()?, &id, &own).await?;
-        decided_rights::forget(tx.vault.db()?, &room.chat, None).await?;
-        teams::forget(tx.vault.db()?, &room.chat).await?;
+        members::remove(tx.vault.db()?, &id, &own)?;
+        decided_rights::forget(tx.vault.db()?, &room.chat, None)?;
+        teams::forget(tx.vault.db()?, &room.chat)?;
         // This device would not learn that the picture was replaced.
-        large_pictures::stop_keeping(tx.vault.db()?, PictureOwner::Room(room.chat)).await?;
+        large_pictures::stop_keeping(tx.vault.db()?, PictureOwner::Room(room.chat))?;
     }
     for wanted in [ChangeState::Waiting, ChangeState::Deciding] {
-        for mut change in changes::in_state(tx.vault.db()?, &id, wanted).await? {
-            changes::set_state(tx.vault.db()?, change.id, ChangeState::Refused, Some(reason)).await?;
+        for mut change in changes::in_state(tx.vault.db()?, &id, wanted)? {
+            changes::set_state(tx.vault.db()?, change.id, ChangeState::Refused, Some(reason))?;
             (change.state, change.reason) = (ChangeState::Refused, Some(reason.to_owned()));
             if room.kind != RoomKind::Own {
                 tx.emit(Event::Change(change.shown()));
             }
         }
     }
-    fail_waiting(tx, &id, "room-over", reason).await
+    fail_waiting(tx, &id, "room-over", reason)
 }
 
 /// Closes a room from which a member has removed this account, and says so in the chat.
-pub(super) async fn close_removed(
+pub(super) fn close_removed(
     tx: &mut ClientTx<'_>,
     room: &mut RoomRow,
     by: AccountId,
     time: EventTime,
 ) -> Result<(), ClientError> {
-    let who = room_events::name(tx, &by).await?;
-    close(tx, room, RoomState::Removed, &format!("{who} removed you from the room")).await?;
+    let who = room_events::name(tx, &by)?;
+    close(tx, room, RoomState::Removed, &format!("{who} removed you from the room"))?;
     if room.kind == RoomKind::Own || !room.is_current() {
         return Ok(());
     }
     let told = RoomEvent::Removed { by: Some(by), accounts: vec![tx.owner.account.id()] };
-    room_events::put(tx, &room.room, Some(by), &told, time).await
+    room_events::put(tx, &room.room, Some(by), &told, time)
 }
 
 /// Fails the messages that wait for a room.
-pub(crate) async fn fail_waiting(
+pub(crate) fn fail_waiting(
     tx: &mut ClientTx<'_>,
     room: &RoomId,
     code: &str,
     reason: &str,
 ) -> Result<(), ClientError> {
-    for local in outbox::intents_of_room(tx.vault.db()?, room).await? {
-        outbox::forget_intent(tx.vault.db()?, local).await?;
-        uploads::stop(tx.vault.db()?, local).await?;
-        message::set_failed(tx.vault.db()?, local, code, reason).await?;
-        if outbox::is_shown(tx.vault.db()?, local).await? {
+    for local in outbox::intents_of_room(tx.vault.db()?, room)? {
+        outbox::forget_intent(tx.vault.db()?, local)?;
+        uploads::stop(tx.vault.db()?, local)?;
+        message::set_failed(tx.vault.db()?, local, code, reason)?;
+        if outbox::is_shown(tx.vault.db()?, local)? {
             tx.emit(Event::Failed { local, code: code.to_owned(), reason: reason.to_owned() });
         }
     }
@@ -97,9 +97,9 @@ pub(crate) async fn fail_waiting(
 }
 
 /// Stops writing in a direct room. It is still read, and the chat continues in another one.
-pub(crate) async fn retire_direct(tx: &mut ClientTx<'_>, room: &RoomId) -> Result<(), ClientError> {
-    lost_states::remove(tx.vault.db()?, room).await?;
-    room::set_state(tx.vault.db()?, room, RoomState::Broken, Some(RoomSummary::REPLACED)).await?;
+pub(crate) fn retire_direct(tx: &mut ClientTx<'_>, room: &RoomId) -> Result<(), ClientError> {
+    lost_states::remove(tx.vault.db()?, room)?;
+    room::set_state(tx.vault.db()?, room, RoomState::Broken, Some(RoomSummary::REPLACED))?;
     tx.work = true;
     Ok(())
 }

@@ -24,7 +24,7 @@ use crate::vault::rooms::{members, profiles, room};
 const MAX_ALIAS_REQUESTS: usize = 32;
 
 /// Adds a system message to the history of a room.
-pub(crate) async fn put(
+pub(crate) fn put(
     tx: &mut ClientTx<'_>,
     room: &RoomId,
     by: Option<AccountId>,
@@ -32,21 +32,21 @@ pub(crate) async fn put(
     time: EventTime,
 ) -> Result<(), ClientError> {
     if let RoomEvent::Banned { accounts, .. } | RoomEvent::Unbanned { accounts, .. } = news {
-        want_aliases(tx, room, accounts).await?;
+        want_aliases(tx, room, accounts)?;
     }
-    let text = describe(tx, news).await?;
+    let text = describe(tx, news)?;
     let own = by == Some(tx.owner.account.id());
     let live = own || tx.is_live();
     let line =
         SystemMessage { room, by: by.as_ref(), own, news: Some(news), notice: None, text: &text, time, live };
     let now = tx.time();
-    let local = system_messages::insert(tx.vault.db()?, &line, now).await?;
-    Ok(tx.emit_message(local).await?)
+    let local = system_messages::insert(tx.vault.db()?, &line, now)?;
+    Ok(tx.emit_message(local)?)
 }
 
 /// Adds the line for a change of a setting that arrives after a later one. A repetition, or a change from before this device knew the
 /// chat, gets none.
-pub(super) async fn put_overtaken(
+pub(super) fn put_overtaken(
     tx: &mut ClientTx<'_>,
     room: &RoomId,
     by: AccountId,
@@ -54,33 +54,33 @@ pub(super) async fn put_overtaken(
     time: EventTime,
 ) -> Result<(), ClientError> {
     let EventTime::At { time: made, id: Some(_) } = time else { return Ok(()) };
-    let chat = room::chat_id(tx.vault.db()?, room).await?;
-    if tx.local_time(made) < room::created(tx.vault.db()?, &chat).await?
-        || system_messages::has_event(tx.vault.db()?, &chat, &by, made).await?
+    let chat = room::chat_id(tx.vault.db()?, room)?;
+    if tx.local_time(made) < room::created(tx.vault.db()?, &chat)?
+        || system_messages::has_event(tx.vault.db()?, &chat, &by, made)?
     {
         return Ok(());
     }
-    put(tx, room, Some(by), news, time).await
+    put(tx, room, Some(by), news, time)
 }
 
 /// Adds a notice to the history of a room. Returns its local number.
-pub(crate) async fn put_notice(
+pub(crate) fn put_notice(
     tx: &mut ClientTx<'_>,
     room: &RoomId,
     notice: ChatNotice,
 ) -> Result<u64, ClientError> {
-    put_dated_notice(tx, room, notice, None).await
+    put_dated_notice(tx, room, notice, None)
 }
 
 /// Adds a notice at the time of a hub's decision, if that is known.
-pub(super) async fn put_dated_notice(
+pub(super) fn put_dated_notice(
     tx: &mut ClientTx<'_>,
     room: &RoomId,
     notice: ChatNotice,
     decided: Option<Millis>,
 ) -> Result<u64, ClientError> {
     let who = match notice.account() {
-        Some(account) => name(tx, &account).await?,
+        Some(account) => name(tx, &account)?,
         None => String::new(),
     };
     let (text, now, time) = (notice.line(&who), tx.time(), EventTime::Decided(decided));
@@ -94,28 +94,24 @@ pub(super) async fn put_dated_notice(
         time,
         live: true,
     };
-    let local = system_messages::insert(tx.vault.db()?, &line, now).await?;
-    tx.emit_message(local).await?;
+    let local = system_messages::insert(tx.vault.db()?, &line, now)?;
+    tx.emit_message(local)?;
     Ok(local)
 }
 
 /// Asks the relays of a room for accounts that this device has never seen in it. A ban names only the account, not its relay.
-async fn want_aliases(
-    tx: &mut ClientTx<'_>,
-    room: &RoomId,
-    accounts: &[AccountId],
-) -> Result<(), ClientError> {
+fn want_aliases(tx: &mut ClientTx<'_>, room: &RoomId, accounts: &[AccountId]) -> Result<(), ClientError> {
     let (own, mut unknown) = (tx.owner.account.id(), Vec::new());
     for account in accounts {
-        if *account != own && contacts::seq(tx.vault.db()?, account).await?.is_none() {
+        if *account != own && contacts::seq(tx.vault.db()?, account)?.is_none() {
             unknown.push(account);
         }
     }
-    let members = members::list(tx.vault.db()?, room).await?;
+    let members = members::list(tx.vault.db()?, room)?;
     let homes: BTreeSet<Domain> = members.into_iter().map(|member| member.row.home).collect();
     let requests = unknown.iter().flat_map(|account| homes.iter().map(move |home| (**account, home.clone())));
     for (account, home) in requests.take(MAX_ALIAS_REQUESTS).collect::<Vec<_>>() {
-        wanted_chains::want(tx.vault.db()?, &account, &home).await?;
+        wanted_chains::want(tx.vault.db()?, &account, &home)?;
         tx.work = true;
     }
     Ok(())
@@ -133,13 +129,13 @@ pub(crate) struct OwnChange {
 
 impl OwnChange {
     /// Dates a change that replaces the version `before`.
-    pub(crate) async fn after(
+    pub(crate) fn after(
         tx: &mut ClientTx<'_>,
         within: &ConversationId,
         before: u64,
     ) -> Result<Self, ClientError> {
         let now = tx.time();
-        let time = order::next(tx.vault.db()?, within, now).await?;
+        let time = order::next(tx.vault.db()?, within, now)?;
         Ok(Self { version: time.0.max(before.saturating_add(1)), time })
     }
 
@@ -169,48 +165,48 @@ pub(super) fn time_of_change(content: &MimiContent, id: MessageId, version: u64,
 }
 
 /// Updates system messages about an account whose alias is now known.
-pub(crate) async fn rename(tx: &mut ClientTx<'_>, account: &AccountId) -> Result<(), ClientError> {
-    for (local, news) in system_messages::about_account(tx.vault.db()?, account).await? {
-        let text = describe(tx, &news).await?;
-        system_messages::set_text(tx.vault.db()?, local, &text).await?;
+pub(crate) fn rename(tx: &mut ClientTx<'_>, account: &AccountId) -> Result<(), ClientError> {
+    for (local, news) in system_messages::about_account(tx.vault.db()?, account)? {
+        let text = describe(tx, &news)?;
+        system_messages::set_text(tx.vault.db()?, local, &text)?;
     }
-    for (local, notice) in system_messages::recent_notices(tx.vault.db()?, account).await? {
+    for (local, notice) in system_messages::recent_notices(tx.vault.db()?, account)? {
         if notice.account().is_some() {
-            let text = notice.line(&name(tx, account).await?);
-            system_messages::set_text(tx.vault.db()?, local, &text).await?;
+            let text = notice.line(&name(tx, account)?);
+            system_messages::set_text(tx.vault.db()?, local, &text)?;
         }
     }
     Ok(())
 }
 
-async fn describe(tx: &mut ClientTx<'_>, news: &RoomEvent) -> Result<String, ClientError> {
+fn describe(tx: &mut ClientTx<'_>, news: &RoomEvent) -> Result<String, ClientError> {
     let mut names = BTreeMap::new();
     for account in news.accounts() {
-        let name = name(tx, &account).await?;
+        let name = name(tx, &account)?;
         names.insert(account, name);
     }
     Ok(news.line(&|account| names.get(account).cloned().unwrap_or_default()))
 }
 
 /// Returns the name under which an account is shown.
-pub(crate) async fn name(tx: &mut ClientTx<'_>, account: &AccountId) -> Result<String, ClientError> {
+pub(crate) fn name(tx: &mut ClientTx<'_>, account: &AccountId) -> Result<String, ClientError> {
     if *account == tx.owner.account.id() {
         return Ok("you".to_owned());
     }
-    let (alias, _) = contacts::alias_and_standing(tx.vault.db()?, account).await?;
+    let (alias, _) = contacts::alias_and_standing(tx.vault.db()?, account)?;
     Ok(alias.map_or_else(|| "somebody".to_owned(), |alias| alias.to_string()))
 }
 
 /// Reports that a room was created, joined or changed.
-pub(crate) async fn emit_room_changed(tx: &mut ClientTx<'_>, room: &RoomRow) -> Result<(), ClientError> {
+pub(crate) fn emit_room_changed(tx: &mut ClientTx<'_>, room: &RoomRow) -> Result<(), ClientError> {
     if room.kind == RoomKind::Own {
         return Ok(());
     }
     let peer = match &room.peer {
-        Some(peer) => contacts::alias_and_standing(tx.vault.db()?, peer).await?.0,
+        Some(peer) => contacts::alias_and_standing(tx.vault.db()?, peer)?.0,
         None => None,
     };
-    let name = profiles::find(tx.vault.db()?, &room.chat).await?.map(|info| info.name);
+    let name = profiles::find(tx.vault.db()?, &room.chat)?.map(|info| info.name);
     tx.emit(Event::RoomChanged { room: room.chat, peer, name });
     Ok(())
 }

@@ -18,12 +18,12 @@ use crate::vault::rooms::foreign_devices;
 
 /// Checks the devices in rooms against their accounts, if a check is pending.
 pub(super) async fn check_rooms(context: &Context, emitter: &Emitter) -> Result<(), ClientError> {
-    let unchecked = foreign_devices::unchecked(context.vault.read().await?.db()?).await?;
+    let unchecked = foreign_devices::unchecked(context.vault.read().await?.db()?)?;
     if unchecked.is_none() {
         return Ok(());
     }
     let mut tx = ClientTx::begin(context).await?;
-    device_checks::check_rooms(&mut tx).await?;
+    device_checks::check_rooms(&mut tx)?;
     let (events, work) = tx.commit().await?;
     if work {
         context.signals.want_work();
@@ -39,36 +39,36 @@ pub(super) async fn fetch(
     wanted: WantedChain,
 ) -> Result<bool, ClientError> {
     // Only an answer that is newer than the message can show that a relay withholds its head.
-    let unknown = account_news::unknown_head(context.vault.read().await?.db()?, &wanted.account).await?;
+    let unknown = account_news::unknown_head(context.vault.read().await?.db()?, &wanted.account)?;
     let found = find(context, &wanted).await;
     let answered = found.is_ok();
     let mut tx = ClientTx::begin(context).await?;
     let owner = &context.owner;
     let met = match found {
         Ok(found) if wanted.account == owner.account.id() => {
-            verification::update_own_account(tx.vault.db()?, owner, &found.known.account).await
+            verification::update_own_account(tx.vault.db()?, owner, &found.known.account)
         }
-        Ok(found) => match (verification::update_member(tx.vault.db()?, &found.known).await, found.deleted) {
-            (Ok(()), Some(deleted)) => deleted_account::take(&mut tx, &wanted.account, deleted).await,
-            (Ok(()), None) => Ok(deleted_accounts::lift(tx.vault.db()?, &wanted.account).await?),
+        Ok(found) => match (verification::update_member(tx.vault.db()?, &found.known), found.deleted) {
+            (Ok(()), Some(deleted)) => deleted_account::take(&mut tx, &wanted.account, deleted),
+            (Ok(()), None) => Ok(deleted_accounts::lift(tx.vault.db()?, &wanted.account)?),
             (met, _) => met,
         },
         Err(error) => Err(error),
     };
-    let newest = account_news::unknown_head(tx.vault.db()?, &wanted.account).await?;
+    let newest = account_news::unknown_head(tx.vault.db()?, &wanted.account)?;
     let is_overtaken =
         newest.map(|newest| newest.head) != unknown.as_ref().map(|unknown| unknown.head.clone());
     if let Some(unknown) = unknown.filter(|_| !is_overtaken) {
-        chain_news::ask(&mut tx, &wanted.account, unknown, answered).await?;
+        chain_news::ask(&mut tx, &wanted.account, unknown, answered)?;
     }
     let retry = match met {
         Err(error @ ClientError::Vault(_)) => return Err(error),
         Err(error) if error.is_temporary() => {
             if !matches!(error, ClientError::Refused { reason: Refusal::RateLimited, .. }) {
-                wanted_chains::pause_precautions(tx.vault.db()?, &wanted.home).await?;
+                wanted_chains::pause_precautions(tx.vault.db()?, &wanted.home)?;
             }
             let why = format!("waiting for {}", wanted.home);
-            wanted_chains::set_reason(tx.vault.db()?, &wanted, &why).await?;
+            wanted_chains::set_reason(tx.vault.db()?, &wanted, &why)?;
             true
         }
         _ if is_overtaken => {
@@ -78,22 +78,22 @@ pub(super) async fn fetch(
         met => {
             // A chain that cannot be fetched now is requested again with the next item from the
             // account.
-            let retry = !wanted_chains::remove(tx.vault.db()?, &wanted).await?;
+            let retry = !wanted_chains::remove(tx.vault.db()?, &wanted)?;
             let why = met.err().map(|error| error.to_string());
-            content::attribute(&mut tx, &wanted.account, &wanted.home, why.as_deref()).await?;
-            received_cards::take_waiting_cards(&mut tx, &wanted.account).await?;
-            recovered::tell_new_devices(&mut tx, &wanted.account).await?;
-            if is_last_word(&mut tx, &wanted).await? {
+            content::attribute(&mut tx, &wanted.account, &wanted.home, why.as_deref())?;
+            received_cards::take_waiting_cards(&mut tx, &wanted.account)?;
+            recovered::tell_new_devices(&mut tx, &wanted.account)?;
+            if is_last_word(&mut tx, &wanted)? {
                 // A change of a room may have waited for this chain.
-                tx.work |= foreign_devices::answered(tx.vault.db()?, &wanted.account).await?;
+                tx.work |= foreign_devices::answered(tx.vault.db()?, &wanted.account)?;
             }
-            devices::follow(&mut tx, &wanted.account, Urgency::Soon).await?;
-            device_checks::follow(&mut tx, &wanted.account).await?;
+            devices::follow(&mut tx, &wanted.account, Urgency::Soon)?;
+            device_checks::follow(&mut tx, &wanted.account)?;
             retry
         }
     };
     // This may change the judgement of an invitation to a successor.
-    tx.work |= !retry && !requests::to_successors(tx.vault.db()?).await?.is_empty();
+    tx.work |= !retry && !requests::to_successors(tx.vault.db()?)?.is_empty();
     let (events, work) = tx.commit().await?;
     if work {
         context.signals.want_work();
@@ -109,7 +109,7 @@ async fn find(context: &Context, wanted: &WantedChain) -> Result<FoundAccount, C
     if found.is_ok() {
         return found;
     }
-    let known = contacts::by_account(context.vault.read().await?.db()?, &wanted.account).await?;
+    let known = contacts::by_account(context.vault.read().await?.db()?, &wanted.account)?;
     match known
         .map(|known| known.account)
         .filter(|known| *known.home() != wanted.home && known.was_at(&wanted.home))
@@ -121,20 +121,20 @@ async fn find(context: &Context, wanted: &WantedChain) -> Result<FoundAccount, C
 
 /// Checks whether the answer to a request settles doubts about the account's devices: it is from
 /// the account's home, or no other relay remains to be asked.
-async fn is_last_word(tx: &mut ClientTx<'_>, wanted: &WantedChain) -> Result<bool, ClientError> {
-    if !wanted_chains::has_rival(tx.vault.db()?, wanted).await? {
+fn is_last_word(tx: &mut ClientTx<'_>, wanted: &WantedChain) -> Result<bool, ClientError> {
+    if !wanted_chains::has_rival(tx.vault.db()?, wanted)? {
         return Ok(true);
     }
-    let chain = tx.account_of(&wanted.account).await?;
+    let chain = tx.account_of(&wanted.account)?;
     Ok(chain.is_some_and(|chain| *chain.home() == wanted.home))
 }
 
 /// Returns the chains to fetch.
 pub(super) async fn wanted(context: &Context) -> Result<Vec<WantedChain>, ClientError> {
-    let wanted = wanted_chains::all(context.vault.read().await?.db()?).await?;
+    let wanted = wanted_chains::all(context.vault.read().await?.db()?)?;
     if !wanted.is_empty() {
         let mut tx = context.vault.begin().await?;
-        foreign_devices::ask(tx.db()?).await?;
+        foreign_devices::ask(tx.db()?)?;
         tx.commit().await?;
     }
     Ok(wanted)

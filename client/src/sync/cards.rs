@@ -45,10 +45,7 @@ pub(super) async fn process(context: &Context, emitter: &Emitter) -> Result<Outc
     let mut outcome = Outcome::default();
     let (following, unchecked) = {
         let mut reader = context.vault.read().await?;
-        (
-            joins::open(reader.db()?).await?,
-            applicants::in_state(reader.db()?, ApplicantState::Unchecked).await?,
-        )
+        (joins::open(reader.db()?)?, applicants::in_state(reader.db()?, ApplicantState::Unchecked)?)
     };
     let asks = following.into_iter().map(|join| follow(context, emitter, join));
     collect_errors(&mut outcome, stream::iter(asks).buffer_unordered(AT_ONCE).collect().await)?;
@@ -102,11 +99,11 @@ async fn follow(context: &Context, emitter: &Emitter, join: JoinRow) -> Result<(
 /// Stores the new state, unless an answer arrived meanwhile.
 async fn put(context: &Context, emitter: &Emitter, join: JoinRow) -> Result<(), ClientError> {
     let mut tx = context.vault.begin().await?;
-    let now = joins::find(tx.db()?, &join.link).await?;
+    let now = joins::find(tx.db()?, &join.link)?;
     let told = now.as_ref().is_some_and(|now| now.shown() != join.shown());
     let faster = now.is_none_or(|now| now.state.is_over() || now.outcome != join.outcome);
     if !faster {
-        joins::put(tx.db()?, &join).await?;
+        joins::put(tx.db()?, &join)?;
     }
     tx.commit().await?;
     if told && !faster {
@@ -129,7 +126,7 @@ async fn ask(context: &Context, join: &JoinRow) -> Result<(), ClientError> {
     let sealed =
         seal_card(&join.link, &Card::JoinAsk(ask)).map_err(|error| failed("follow the link", &error))?;
     let mut tx = context.vault.begin().await?;
-    let recognised = verification::update_contact(tx.db()?, &maker).await;
+    let recognised = verification::update_contact(tx.db()?, &maker);
     // Committed even after an error, which may have recorded a newcomer.
     tx.commit().await?;
     recognised?;
@@ -142,18 +139,17 @@ async fn ask(context: &Context, join: &JoinRow) -> Result<(), ClientError> {
 async fn turn(context: &Context, applicant: &ApplicantRow) -> Result<Option<Millis>, ClientError> {
     let mut reader = context.vault.read().await?;
     let db = reader.db()?;
-    let chat = room::chat_id(db, &applicant.room).await?;
+    let chat = room::chat_id(db, &applicant.room)?;
     if !context.signals.is_caught_up()
-        || roster_checks::has_been_away(db, clock::now()).await?
-        || room::is_awaited(db, &chat).await?
+        || roster_checks::has_been_away(db, clock::now())?
+        || room::is_awaited(db, &chat)?
     {
         return Ok(None);
     }
-    if invite_links::by_id(db, applicant.link).await?.is_none_or(|link| !link.is_adopted) {
+    if invite_links::by_id(db, applicant.link)?.is_none_or(|link| !link.is_adopted) {
         return Ok(Some(Millis(0)));
     }
-    let knows_room =
-        room::by_id(db, &applicant.room).await?.is_some_and(|room| room.state != RoomState::Broken);
+    let knows_room = room::by_id(db, &applicant.room)?.is_some_and(|room| room.state != RoomState::Broken);
     // Two devices that decide at once could let more people in than the link allows.
     let own = context.owner.device.device_id();
     let place =
@@ -168,28 +164,28 @@ async fn check(context: &Context, emitter: &Emitter, applicant: ApplicantRow) ->
         found => found.ok(),
     };
     // Whoever has ever seen the directory may have a listed link.
-    let listed = invite_links::listed(context.vault.read().await?.db()?).await?;
+    let listed = invite_links::listed(context.vault.read().await?.db()?)?;
     let is_outsider = listed.iter().any(|(link, _)| link.id == applicant.link)
         && directory::listed(context, &context.owner.alias.domain, vec![applicant.account]).await?.is_empty();
     let mut tx = ClientTx::begin(context).await?;
-    let now = applicants::find(tx.vault.db()?, &applicant.room, &applicant.account).await?;
+    let now = applicants::find(tx.vault.db()?, &applicant.room, &applicant.account)?;
     // The applicant may have asked again meanwhile.
     let now = now.filter(|now| now.standing == ApplicantState::Unchecked && now.asked == applicant.asked);
     let theirs = found.filter(|known| {
         known.account.id() == applicant.account && known.account.is_active(&applicant.device)
     });
     match (now, theirs) {
-        (Some(now), Some(known)) => match verification::update_contact(tx.vault.db()?, &known).await {
-            Ok(()) => link_applicants::decide(&mut tx, now, is_outsider).await?,
+        (Some(now), Some(known)) => match verification::update_contact(tx.vault.db()?, &known) {
+            Ok(()) => link_applicants::decide(&mut tx, now, is_outsider)?,
             Err(error @ ClientError::Vault(_)) => return Err(error),
             Err(error) => {
                 tx.notice("account-changed", error.to_string(), Some(now.room));
-                applicants::put(tx.vault.db()?, &closed(now)).await?;
+                applicants::put(tx.vault.db()?, &closed(now))?;
             }
         },
         (Some(now), None) => {
             tracing::info!(alias = %now.alias, "an applicant claims another account's alias");
-            applicants::put(tx.vault.db()?, &closed(now)).await?;
+            applicants::put(tx.vault.db()?, &closed(now))?;
         }
         (None, _) => {}
     }
@@ -202,20 +198,20 @@ fn closed(applicant: ApplicantRow) -> ApplicantRow {
 
 /// Updates the state of admitted applicants by the result of their addition.
 async fn settle_admitted(context: &Context, emitter: &Emitter) -> Result<(), ClientError> {
-    let admitted = applicants::in_state(context.vault.read().await?.db()?, ApplicantState::Admitted).await?;
+    let admitted = applicants::in_state(context.vault.read().await?.db()?, ApplicantState::Admitted)?;
     if admitted.is_empty() {
         return Ok(());
     }
     let mut tx = ClientTx::begin(context).await?;
     for applicant in admitted {
         let change = match applicant.change {
-            Some(change) => changes::by_id(tx.vault.db()?, change).await?,
+            Some(change) => changes::by_id(tx.vault.db()?, change)?,
             None => None,
         };
         match change.map_or(ChangeState::Done, |change| change.state) {
             ChangeState::Waiting | ChangeState::Deciding => {}
-            ChangeState::Done => applicants::put(tx.vault.db()?, &closed(applicant)).await?,
-            ChangeState::Refused => link_applicants::take_back(&mut tx, applicant).await?,
+            ChangeState::Done => applicants::put(tx.vault.db()?, &closed(applicant))?,
+            ChangeState::Refused => link_applicants::take_back(&mut tx, applicant)?,
         }
     }
     finish(context, emitter, tx).await
@@ -232,7 +228,7 @@ async fn finish(context: &Context, emitter: &Emitter, tx: ClientTx<'_>) -> Resul
 
 /// Sends cards to the relay.
 async fn send(context: &Context) -> Result<Vec<Result<(), ClientError>>, ClientError> {
-    let waiting = cards::all(context.vault.read().await?.db()?).await?;
+    let waiting = cards::all(context.vault.read().await?.db()?)?;
     let mut sent = Vec::new();
     let mut unknown = BTreeSet::new();
     for card in waiting {
@@ -254,7 +250,7 @@ async fn send(context: &Context) -> Result<Vec<Result<(), ClientError>>, ClientE
             break;
         }
         let mut tx = context.vault.begin().await?;
-        cards::remove(tx.db()?, card.id).await?;
+        cards::remove(tx.db()?, card.id)?;
         tx.commit().await?;
         sent.push(asked);
     }

@@ -27,15 +27,13 @@ pub(super) async fn update(context: &Context) -> Result<(), ClientError> {
         context.vault.read().await?.db()?,
         domain,
         Millis(now.0.saturating_sub(NAME_LIFETIME_MS)),
-    )
-    .await?;
+    )?;
     if !accounts.is_empty() {
         let listed = directory::listed(context, domain, accounts.clone()).await?;
         let names: BTreeMap<_, _> = listed.into_iter().map(|person| (person.account, person.name)).collect();
         let mut tx = context.vault.begin().await?;
         for account in &accounts {
-            colleagues::put(tx.db()?, account, names.get(account).map_or("", |name| name.as_str()), now)
-                .await?;
+            colleagues::put(tx.db()?, account, names.get(account).map_or("", |name| name.as_str()), now)?;
         }
         tx.commit().await?;
     }
@@ -55,11 +53,11 @@ pub(super) async fn is_welcome(context: &Context, request: &RequestRow) -> Resul
     }
     let mut reader = context.vault.read().await?;
     let db = reader.db()?;
-    let asks = records::find(db, records::ASK_COLLEAGUES).await?.is_some_and(|record| record.value.is_some());
+    let asks = records::find(db, records::ASK_COLLEAGUES)?.is_some_and(|record| record.value.is_some());
     // The user is asked about such a room even if a contact invites, and about one that they have left.
-    let is_doubtful = match room::by_id(db, &request.room).await? {
+    let is_doubtful = match room::by_id(db, &request.room)? {
         Some(known) => known.state != RoomState::Removed,
-        None => successors::find(db, &request.room).await?.is_some(),
+        None => successors::find(db, &request.room)?.is_some(),
     };
     drop(reader);
     if asks || is_doubtful {

@@ -34,7 +34,7 @@ impl DeviceSync {
             // them.
             if self.told.is_none() {
                 let mut tx = context.vault.begin().await?;
-                records::mirror(tx.db()?, clock::now()).await?;
+                records::mirror(tx.db()?, clock::now())?;
                 tx.commit().await?;
                 self.told = Some(Instant::now());
             }
@@ -47,7 +47,7 @@ impl DeviceSync {
         }
         self.due = None;
         let mut tx = ClientTx::begin(context).await?;
-        let told = device_room::queue_changed_records(&mut tx).await?;
+        let told = device_room::queue_changed_records(&mut tx)?;
         if tx.commit().await?.1 {
             context.signals.want_work();
         }

@@ -38,7 +38,7 @@ const ASKED_AT_ONCE: usize = 4;
 /// Returns the attempts that are due.
 pub(super) async fn due(context: &Context) -> Result<Vec<DisplacedChat>, ClientError> {
     let now = clock::now();
-    let mut entries = displaced_chats::all(context.vault.read().await?.db()?).await?;
+    let mut entries = displaced_chats::all(context.vault.read().await?.db()?)?;
     // A later time was set by a wrong clock.
     entries.retain(|entry| entry.due <= now || entry.due > now.after(LONGEST_WAIT_MS));
     Ok(entries)
@@ -49,7 +49,7 @@ pub(super) async fn attempt(
     emitter: &Emitter,
     mut entry: DisplacedChat,
 ) -> Result<(), ClientError> {
-    let Some(room) = room::by_id(context.vault.read().await?.db()?, &entry.room).await? else {
+    let Some(room) = room::by_id(context.vault.read().await?.db()?, &entry.room)? else {
         return Ok(());
     };
     let tried = async {
@@ -80,9 +80,9 @@ pub(super) async fn attempt(
     };
     let mut tx = context.vault.begin().await?;
     if is_done || entry.attempts >= MAX_ATTEMPTS {
-        displaced_chats::remove(tx.db()?, &entry.room).await?;
+        displaced_chats::remove(tx.db()?, &entry.room)?;
     } else {
-        displaced_chats::put(tx.db()?, &DisplacedChat { due: clock::now().after(wait), ..entry }).await?;
+        displaced_chats::put(tx.db()?, &DisplacedChat { due: clock::now().after(wait), ..entry })?;
     }
     Ok(tx.commit().await?)
 }
@@ -91,14 +91,14 @@ pub(super) async fn attempt(
 async fn renew_direct(context: &Context, emitter: &Emitter, peer: &AccountId) -> Result<bool, ClientError> {
     let mut reader = context.vault.read().await?;
     let Some(Contact { alias: Some(alias), account, standing: Relationship::Contact, .. }) =
-        contacts::by_account(reader.db()?, peer).await?
+        contacts::by_account(reader.db()?, peer)?
     else {
         return Ok(true);
     };
-    if deleted_accounts::find(reader.db()?, peer).await?.is_some() {
+    if deleted_accounts::find(reader.db()?, peer)?.is_some() {
         return Ok(true);
     }
-    let has_room = room::direct(reader.db()?, peer).await?.is_some();
+    let has_room = room::direct(reader.db()?, peer)?.is_some();
     drop(reader);
     let known = KnownAccount { alias, account, bound: Millis::default() };
     if !has_room
@@ -107,10 +107,10 @@ async fn renew_direct(context: &Context, emitter: &Emitter, peer: &AccountId) ->
         emitter.emit_all(events).await;
     }
     let mut tx = context.vault.begin().await?;
-    let room = room::direct(tx.db()?, peer).await?;
+    let room = room::direct(tx.db()?, peer)?;
     if let Some(room) = &room {
         // The other person answers in the room in which this account wrote last.
-        sent_counts::want_marker(tx.db()?, &room.room, Marker::Always).await?;
+        sent_counts::want_marker(tx.db()?, &room.room, Marker::Always)?;
     }
     tx.commit().await?;
     Ok(room.is_some())
@@ -124,18 +124,18 @@ async fn enter_group(
 ) -> Result<bool, ClientError> {
     let is_within_reach = entry.founds && overdue::are_within_reach(context, &entry.room).await?;
     let mut tx = ClientTx::begin(context).await?;
-    let room = match room::by_id(tx.vault.db()?, &entry.room).await?.filter(RoomRow::is_current) {
+    let room = match room::by_id(tx.vault.db()?, &entry.room)?.filter(RoomRow::is_current) {
         Some(room) if room.state == RoomState::Active && entry.founds => {
-            let is_split = !requests::offers(tx.vault.db()?, &room.room).await?.is_empty()
-                && owners::is_owner(tx.vault.db()?, &room.room, &context.owner.account.id()).await?;
-            let lacks_member = !overdue::unheard(tx.vault.db()?, &room).await?.is_empty()
-                || owners::is_orphaned(tx.vault.db()?, &room).await?;
+            let is_split = !requests::offers(tx.vault.db()?, &room.room)?.is_empty()
+                && owners::is_owner(tx.vault.db()?, &room.room, &context.owner.account.id())?;
+            let lacks_member = !overdue::unheard(tx.vault.db()?, &room)?.is_empty()
+                || owners::is_orphaned(tx.vault.db()?, &room)?;
             let is_incomplete = lacks_member && is_within_reach && tx.is_live();
-            if is_incomplete && is_invited(&mut tx, &room.room).await? {
+            if is_incomplete && is_invited(&mut tx, &room.room)? {
                 return Ok(false);
             }
-            let is_needed = is_split || is_incomplete || devices::has_stranded_owner(&mut tx, &room).await?;
-            if !is_needed && lost_hub::is_deserted(&mut tx, &room).await? {
+            let is_needed = is_split || is_incomplete || devices::has_stranded_owner(&mut tx, &room)?;
+            if !is_needed && lost_hub::is_deserted(&mut tx, &room)? {
                 tx.commit().await?;
                 return Box::pin(replace_hub(context, emitter, &room.room)).await;
             }
@@ -147,8 +147,8 @@ async fn enter_group(
         room => room.filter(|room| room.state == RoomState::Broken),
     };
     match &room {
-        Some(room) if entry.founds => successor::found(&mut tx, room, Purpose::Continue).await?,
-        Some(room) => ask_members(&mut tx, room, entry).await?,
+        Some(room) if entry.founds => successor::found(&mut tx, room, Purpose::Continue)?,
+        Some(room) => ask_members(&mut tx, room, entry)?,
         None => {}
     }
     emitter.emit_all(tx.commit().await?.0).await;
@@ -160,14 +160,14 @@ async fn enter_group(
 async fn replace_hub(context: &Context, emitter: &Emitter, id: &RoomId) -> Result<bool, ClientError> {
     let hub = lost_hub::probe(context, id).await?;
     let mut tx = ClientTx::begin(context).await?;
-    let is_invited = is_invited(&mut tx, id).await?;
+    let is_invited = is_invited(&mut tx, id)?;
     if hub == HubState::HasLostRoom
         && !is_invited
-        && let Some(room) = room::by_id(tx.vault.db()?, id).await?
-        && lost_hub::is_deserted(&mut tx, &room).await?
-        && !owners::are_deleted(tx.vault.db()?, &room).await?
+        && let Some(room) = room::by_id(tx.vault.db()?, id)?
+        && lost_hub::is_deserted(&mut tx, &room)?
+        && !owners::are_deleted(tx.vault.db()?, &room)?
     {
-        successor::found(&mut tx, &room, Purpose::Heal).await?;
+        successor::found(&mut tx, &room, Purpose::Heal)?;
     }
     emitter.emit_all(tx.commit().await?.0).await;
     context.signals.want_work();
@@ -175,37 +175,32 @@ async fn replace_hub(context: &Context, emitter: &Emitter, id: &RoomId) -> Resul
 }
 
 /// Checks whether another member has founded a successor of a room already.
-async fn is_invited(tx: &mut ClientTx<'_>, id: &RoomId) -> Result<bool, ClientError> {
+fn is_invited(tx: &mut ClientTx<'_>, id: &RoomId) -> Result<bool, ClientError> {
     // An older invitation that is no offer is a removed person's.
-    Ok(!requests::offers(tx.vault.db()?, id).await?.is_empty()
-        || requests::to_successors(tx.vault.db()?).await?.iter().any(|request| {
+    Ok(!requests::offers(tx.vault.db()?, id)?.is_empty()
+        || requests::to_successors(tx.vault.db()?)?.iter().any(|request| {
             request.continues == Some(*id)
                 && tx.now < tx.local_time(request.received).after(2 * FIRST_WAIT_MS)
         }))
 }
 
 /// Sends cards to the next few members. Owners and admins are first, and those at a relay that this account has left are last.
-async fn ask_members(
-    tx: &mut ClientTx<'_>,
-    room: &RoomRow,
-    entry: &DisplacedChat,
-) -> Result<(), ClientError> {
+fn ask_members(tx: &mut ClientTx<'_>, room: &RoomRow, entry: &DisplacedChat) -> Result<(), ClientError> {
     let own = tx.owner.account.now();
     let readmit = entry.claim.clone().map(Card::Readmit).filter(|card| card.to_plaintext().is_ok());
     let Some(card) = readmit.or_else(|| moved_accounts::moved_card(&own)) else { return Ok(()) };
-    let mut left = former_aliases::homes(tx.vault.db()?, &own).await?;
+    let mut left = former_aliases::homes(tx.vault.db()?, &own)?;
     left.remove(own.home());
-    let mut others = members::select(tx.vault.db()?, &room.room, Some(&room.chat)).await?;
+    let mut others = members::select(tx.vault.db()?, &room.room, Some(&room.chat))?;
     others.retain(|member| member.row.account != own.id());
     others.sort_by_key(|member| member.alias.as_ref().is_none_or(|alias| left.contains(&alias.domain)));
     let skipped = usize::try_from(entry.attempts).unwrap_or(0) * ASKED_AT_ONCE;
     for member in others.iter().cycle().skip(skipped).take(ASKED_AT_ONCE.min(others.len())) {
-        if let Some(contact) = contacts::by_account(tx.vault.db()?, &member.row.account).await?
+        if let Some(contact) = contacts::by_account(tx.vault.db()?, &member.row.account)?
             // The new relay would withhold their invitation.
             && contact.standing != Relationship::Blocked
         {
-            moved_accounts::queue_card(tx.vault.db()?, &contact.account, contact.account.home(), &card)
-                .await?;
+            moved_accounts::queue_card(tx.vault.db()?, &contact.account, contact.account.home(), &card)?;
         }
     }
     Ok(())

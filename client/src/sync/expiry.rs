@@ -29,7 +29,7 @@ pub(super) async fn watch(context: &Context, emitter: &Emitter) -> Result<(), Cl
         delete_old(&context.vault).await?;
         let again = Instant::now() + AGAIN_AFTER;
         while Instant::now() < again {
-            let next = expiry::next(context.vault.read().await?.db()?).await?;
+            let next = expiry::next(context.vault.read().await?.db()?)?;
             let wait = next.map(|next| Duration::from_millis(next.0.saturating_sub(clock::now().0)));
             let due = wait.map_or(again, |wait| again.min(Instant::now() + wait));
             tokio::select! {

@@ -30,6 +30,6 @@ pub(super) async fn tell(context: &Context, home: UntoldHome, patience: Duration
     let wait = (FIRST_WAIT_MS << home.attempts.min(16)).min(LONGEST_WAIT_MS);
     let next = (!has_answered && home.attempts < MAX_ATTEMPTS).then(|| clock::now().after(wait));
     let mut tx = context.vault.begin().await?;
-    former_homes::attempted(tx.db()?, &home.domain, next).await?;
+    former_homes::attempted(tx.db()?, &home.domain, next)?;
     Ok(tx.commit().await?)
 }

@@ -52,8 +52,8 @@ async fn receive(context: &Context, emitter: &Emitter) -> Result<(), ClientError
     loop {
         // Both under one lock: an offer turns the request into a transfer, and in between two locks neither would be seen.
         let mut reader = context.vault.read().await?;
-        let taken = history_transfers::taken(reader.db()?).await?;
-        let sought = history_transfers::pending_request(reader.db()?).await?;
+        let taken = history_transfers::taken(reader.db()?)?;
+        let sought = history_transfers::pending_request(reader.db()?)?;
         drop(reader);
         let Some(taken) = taken else {
             let Some(sought) = sought else { return std::future::pending().await };
@@ -85,7 +85,7 @@ async fn receive(context: &Context, emitter: &Emitter) -> Result<(), ClientError
             if sought.is_some() {
                 // No other offer may replace the transfer while it runs.
                 let mut tx = context.vault.begin().await?;
-                history_transfers::stop_seeking(tx.db()?).await?;
+                history_transfers::stop_seeking(tx.db()?)?;
                 tx.commit().await?;
                 return Ok(true);
             }
@@ -130,7 +130,7 @@ async fn find_source(
 ) -> Result<SourceSearch, ClientError> {
     if context.owner.account.now().devices().len() < 2 {
         let mut tx = context.vault.begin().await?;
-        history_transfers::stop_seeking(tx.db()?).await?;
+        history_transfers::stop_seeking(tx.db()?)?;
         tx.commit().await?;
         tell_incomplete(emitter).await;
         return Ok(SourceSearch::Impossible);
@@ -144,7 +144,7 @@ async fn find_source(
     let next = there.iter().position(|device| Some(*device) == sought.asked).map_or(0, |last| last + 1);
     let Some(device) = there.get(next).or(there.first()) else { return Ok(SourceSearch::Later) };
     let mut tx = ClientTx::begin(context).await?;
-    let asked = device_room_history::ask(&mut tx, *device).await?;
+    let asked = device_room_history::ask(&mut tx, *device)?;
     tx.commit().await?;
     if !asked {
         return Ok(SourceSearch::Later);
@@ -164,7 +164,7 @@ async fn ask_others(
         return find_source(context, emitter, &sought).await.map(drop);
     }
     let mut tx = context.vault.begin().await?;
-    history_transfers::seek_before(tx.db()?, taken.wanted.first).await?;
+    history_transfers::seek_before(tx.db()?, taken.wanted.first)?;
     Ok(tx.commit().await?)
 }
 
@@ -176,10 +176,10 @@ fn can_change_sender(context: &Context) -> bool {
 /// Ends a transfer whose sender has left the account, and asks another device if that is possible.
 async fn abandon(context: &Context, emitter: &Emitter, taken: &IncomingHistory) -> Result<(), ClientError> {
     let (mut tx, first) = (context.vault.begin().await?, taken.wanted.first);
-    let has_begun = history_transfers::has_any_before(tx.db()?, first).await?;
-    history_transfers::end(tx.db()?).await?;
+    let has_begun = history_transfers::has_any_before(tx.db()?, first)?;
+    history_transfers::end(tx.db()?)?;
     if !has_begun || can_change_sender(context) && context.owner.account.now().devices().len() > 1 {
-        history_transfers::seek_before(tx.db()?, first).await?;
+        history_transfers::seek_before(tx.db()?, first)?;
     }
     tx.commit().await?;
     if has_begun {
@@ -222,8 +222,8 @@ async fn receive_from(
 ) -> Result<bool, ClientError> {
     if is_last(&taken.wanted) {
         let mut reader = context.vault.read().await?;
-        let joined = history_transfers::joined_rooms(reader.db()?).await?;
-        if room::is_any_awaited(reader.db()?).await? && !rooms.has_stalled(joined, Instant::now()) {
+        let joined = history_transfers::joined_rooms(reader.db()?)?;
+        if room::is_any_awaited(reader.db()?)? && !rooms.has_stalled(joined, Instant::now()) {
             return Ok(false);
         }
     }
@@ -242,7 +242,7 @@ async fn receive_from(
 async fn send(context: &Context, emitter: &Emitter) -> Result<(), ClientError> {
     let mut backoff = Backoff::other_device();
     loop {
-        let mut guests = history_transfers::given(context.vault.read().await?.db()?, clock::now()).await?;
+        let mut guests = history_transfers::given(context.vault.read().await?.db()?, clock::now())?;
         let account = context.owner.account.now();
         guests.retain(|guest| account.is_active(&guest.device));
         let waits = !guests.is_empty();
@@ -278,8 +278,8 @@ async fn send(context: &Context, emitter: &Emitter) -> Result<(), ClientError> {
 /// time limit.
 async fn expects_history(context: &Context) -> Result<bool, ClientError> {
     let mut reader = context.vault.read().await?;
-    let taken = history_transfers::taken(reader.db()?).await?.is_some();
-    Ok(taken || is_new_device(context) && history_transfers::pending_request(reader.db()?).await?.is_some())
+    let taken = history_transfers::taken(reader.db()?)?.is_some();
+    Ok(taken || is_new_device(context) && history_transfers::pending_request(reader.db()?)?.is_some())
 }
 
 /// Returns true if this device was enrolled recently.

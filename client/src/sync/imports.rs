@@ -86,9 +86,9 @@ pub(super) async fn is_done(context: &Context) -> Result<bool, ClientError> {
     }
     let mut reader = context.vault.read().await?;
     let db = reader.db()?;
-    let has_work = !import_parts::queued(db, 0, 1).await?.is_empty()
-        || import_parts::next(db).await?.is_some()
-        || imported::any_removed(db).await?;
+    let has_work = !import_parts::queued(db, 0, 1)?.is_empty()
+        || import_parts::next(db)?.is_some()
+        || imported::any_removed(db)?;
     Ok(!has_work)
 }
 
@@ -96,7 +96,7 @@ async fn exchange(context: &Context, emitter: &Emitter) -> Result<(), ClientErro
     let mut has_told = false;
     loop {
         remove_pending(context).await?;
-        let part = import_parts::next(context.vault.read().await?.db()?).await?;
+        let part = import_parts::next(context.vault.read().await?.db()?)?;
         if let Some(part) = part {
             // A newer device has got these messages with the history.
             let is_lost = !take(context, &part).await? && context.owner.registered < Some(part.time);
@@ -126,11 +126,11 @@ async fn give(context: &Context) -> Result<bool, ClientError> {
     }
     let mut tx = context.vault.begin().await?;
     if let Some((import, file)) = uploaded
-        && !imported::is_removed(tx.db()?, &import).await?
+        && !imported::is_removed(tx.db()?, &import)?
     {
-        import_parts::publish(tx.db()?, &import, &file, clock::now()).await?;
+        import_parts::publish(tx.db()?, &import, &file, clock::now())?;
     }
-    import_parts::dequeue(tx.db()?, last).await?;
+    import_parts::dequeue(tx.db()?, last)?;
     // Before the commit, so that the sync does not end between the two.
     context.signals.want_work();
     tx.commit().await?;
@@ -151,9 +151,9 @@ async fn pack(context: &Context) -> Result<Option<Packed>, VaultError> {
     let mut packed = Packed::default();
     loop {
         let mut reader = context.vault.read().await?;
-        let locals = import_parts::queued(reader.db()?, packed.last, PAGE).await?;
+        let locals = import_parts::queued(reader.db()?, packed.last, PAGE)?;
         let Some(last) = locals.last() else { return Ok((packed.last > 0).then_some(packed)) };
-        let mut messages = message::by_locals(reader.db()?, &locals).await?;
+        let mut messages = message::by_locals(reader.db()?, &locals)?;
         messages.sort_by_key(|message| message.local);
         for message in messages {
             let Some(origin) = &message.origin else { continue };
@@ -163,7 +163,7 @@ async fn pack(context: &Context) -> Result<Option<Packed>, VaultError> {
                 return Ok(Some(packed));
             }
             packed.last = message.local;
-            let line = message::exported(reader.db()?, message).await?;
+            let line = message::exported(reader.db()?, message)?;
             serde_json::to_writer(&mut packed.lines, &line)
                 .map_err(|error| VaultError::Content(error.to_string()))?;
             packed.lines.push(b'\n');
@@ -199,22 +199,21 @@ async fn take(context: &Context, part: &Part) -> Result<bool, ClientError> {
     let (mut tx, mut chats) = (context.vault.begin().await?, BTreeSet::new());
     let db = tx.db()?;
     for message in messages.iter().flatten() {
-        let cleared =
-            records::find(db, &format!("{}{}", clearing::PREFIX, hex::encode(message.place.id()))).await?;
+        let cleared = records::find(db, &format!("{}{}", clearing::PREFIX, hex::encode(message.place.id())))?;
         let is_cleared =
             cleared.as_ref().and_then(clearing::read).is_some_and(|cleared| cleared.at >= message.imported);
-        if is_cleared || imported::is_removed(db, &message.origin.import).await? {
+        if is_cleared || imported::is_removed(db, &message.origin.import)? {
             continue;
         }
-        match imported::store(db, &context.owner, message).await? {
+        match imported::store(db, &context.owner, message)? {
             Some(_) => _ = chats.insert(message.place.id()),
-            None => imported::settle_import(db, message).await?,
+            None => imported::settle_import(db, message)?,
         }
     }
     for chat in chats {
-        chat_log::note_import(db, &chat, true).await?;
+        chat_log::note_import(db, &chat, true)?;
     }
-    import_parts::set_taken(db, &part.name).await?;
+    import_parts::set_taken(db, &part.name)?;
     tx.commit().await?;
     while context.vault.index_ahead().await {}
     Ok(messages.is_some())

@@ -100,14 +100,13 @@ pub(super) async fn due<'a>(
     account_chains::check_rooms(context, emitter).await?;
     let (mut jobs, now) = (Vec::new(), clock::now());
     let hub = async |id: RoomId| {
-        Ok::<_, ClientError>(room::by_id(context.vault.read().await?.db()?, &id).await?.map(|room| room.hub))
+        Ok::<_, ClientError>(room::by_id(context.vault.read().await?.db()?, &id)?.map(|room| room.hub))
     };
     let mut reader = context.vault.read().await?;
-    let (suspects, compares) =
-        (roster_checks::suspects(reader.db()?).await?, rosters::is_due(reader.db()?, now).await?);
-    let invitations = [requests::open(reader.db()?).await?, requests::to_successors(reader.db()?).await?];
-    let waiting = deferred::waiting_rooms(reader.db()?).await?;
-    let untold = untold(reader.db()?).await?;
+    let (suspects, compares) = (roster_checks::suspects(reader.db()?)?, rosters::is_due(reader.db()?, now)?);
+    let invitations = [requests::open(reader.db()?)?, requests::to_successors(reader.db()?)?];
+    let waiting = deferred::waiting_rooms(reader.db()?)?;
+    let untold = untold(reader.db()?)?;
     drop(reader);
     for home in untold.into_iter().filter(|home| home.due <= now) {
         let key = Key::FormerHome(home.domain.clone());

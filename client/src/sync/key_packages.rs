@@ -48,13 +48,13 @@ async fn make(context: &Context, suite: Suite, at_relay: u64) -> Result<bool, Cl
     let now = context.relay.time().await;
     let mut tx = context.vault.begin().await?;
     let recent = Millis(now.0.saturating_sub(LAST_RESORT_RENEWAL_MS));
-    let has_last_resort = own_key_packages::has_last_resort(tx.db()?, suite, recent).await?;
+    let has_last_resort = own_key_packages::has_last_resort(tx.db()?, suite, recent)?;
     let missing = if at_relay < LOW_WATER { KEY_PACKAGES_PER_DEVICE as u64 - at_relay } else { 0 };
     let wanted = (0..missing).map(|_| false).chain((!has_last_resort).then_some(true));
     if !has_last_resort {
         // An invitation can wait at a relay for at most the time in which a last-resort package is
         // the newest one.
-        if let Err(error) = forget_key_packages(tx.keys_with_packages().await?, recent) {
+        if let Err(error) = forget_key_packages(tx.keys_with_packages()?, recent) {
             tracing::warn!(%error, "cannot delete expired key packages");
         }
     }
@@ -63,7 +63,7 @@ async fn make(context: &Context, suite: Suite, at_relay: u64) -> Result<bool, Cl
         let identity = leaf_identity(&context.owner);
         let package = key_package(tx.keys(), &identity, suite, last_resort, &mut rand::rng(), now)
             .map_err(|error| ClientError::Room { doing: DOING.to_owned(), why: error.to_string() })?;
-        own_key_packages::insert(tx.db()?, suite, last_resort, &package, now).await?;
+        own_key_packages::insert(tx.db()?, suite, last_resort, &package, now)?;
         made = true;
     }
     tx.commit().await?;
@@ -72,7 +72,7 @@ async fn make(context: &Context, suite: Suite, at_relay: u64) -> Result<bool, Cl
 
 /// Uploads packages that may not be at the relay yet.
 async fn upload(context: &Context, suite: Suite) -> Result<(), ClientError> {
-    let pending = own_key_packages::pending(context.vault.read().await?.db()?, suite).await?;
+    let pending = own_key_packages::pending(context.vault.read().await?.db()?, suite)?;
     for batch in pending.chunks(MAX_UPLOAD) {
         let base64 = |package: &Pending| Base64(package.bytes.clone());
         let request = KeyPackageUpload {
@@ -83,7 +83,7 @@ async fn upload(context: &Context, suite: Suite) -> Result<(), ClientError> {
         let _: KeyPackageCounts =
             context.relay.ask(&context.owner, DOING, Method::POST, PATH, Some(&request)).await?;
         let mut tx = context.vault.begin().await?;
-        own_key_packages::uploaded(tx.db()?, batch).await?;
+        own_key_packages::uploaded(tx.db()?, batch)?;
         tx.commit().await?;
     }
     Ok(())

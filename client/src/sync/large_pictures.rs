@@ -33,7 +33,7 @@ pub(super) async fn run(context: &Context) -> Result<(), ClientError> {
         // A message that has not arrived yet may replace a picture.
         if context.signals.is_caught_up() {
             upload_due(context).await?;
-            if let Some(due) = large_pictures::next_due(context.vault.read().await?.db()?).await? {
+            if let Some(due) = large_pictures::next_due(context.vault.read().await?.db()?)? {
                 wait = wait.min(Duration::from_millis(due.0.saturating_sub(clock::now().0)));
             }
         }
@@ -45,7 +45,7 @@ pub(super) async fn run(context: &Context) -> Result<(), ClientError> {
 async fn upload_due(context: &Context) -> Result<(), ClientError> {
     let vault = &context.vault;
     loop {
-        let due = large_pictures::due(vault.read().await?.db()?, clock::now()).await?;
+        let due = large_pictures::due(vault.read().await?.db()?, clock::now())?;
         let Some(picture) = due else { return Ok(()) };
         let delay = match upload(context, &picture).await {
             Ok(expires) => SOON_MS.max(expires.0.saturating_sub(clock::now().0) / 2),
@@ -56,7 +56,7 @@ async fn upload_due(context: &Context) -> Result<(), ClientError> {
             }
         };
         let mut tx = vault.begin().await?;
-        let is_current = large_pictures::postpone(tx.db()?, &picture.file, clock::now().after(delay)).await?;
+        let is_current = large_pictures::postpone(tx.db()?, &picture.file, clock::now().after(delay))?;
         tx.commit().await?;
         if !is_current {
             context.signals.files.notify_waiters();

@@ -20,7 +20,7 @@ const MIN_WAIT: Duration = Duration::from_millis(10);
 
 /// Returns the rooms where an attempt is due.
 pub(super) async fn due(context: &Context) -> Result<Vec<PendingRejoin>, ClientError> {
-    let due = lost_states::due(context.vault.read().await?.db()?, clock::now(), LONGEST_WAIT_MS).await?;
+    let due = lost_states::due(context.vault.read().await?.db()?, clock::now(), LONGEST_WAIT_MS)?;
     // The mailbox may contain the missing commits, and messages before them can be decrypted only
     // in order.
     Ok(due.into_iter().filter(|row| row.lost || context.signals.is_caught_up()).collect())
@@ -39,10 +39,10 @@ pub(super) async fn advance(
 /// Requests undecryptable messages again, in all rooms where this is due.
 pub(super) async fn ask(context: &Context) -> Result<(), ClientError> {
     let now = clock::now();
-    let waiting = undecrypted::waiting(context.vault.read().await?.db()?, now).await?;
+    let waiting = undecrypted::waiting(context.vault.read().await?.db()?, now)?;
     for (room, _) in waiting.into_iter().filter(|(_, due)| *due <= now) {
         let mut tx = ClientTx::begin(context).await?;
-        undecrypted::ask(&mut tx, &room).await?;
+        undecrypted::ask(&mut tx, &room)?;
         tx.commit().await?;
         context.signals.connection.notify_one();
     }
@@ -52,9 +52,9 @@ pub(super) async fn ask(context: &Context) -> Result<(), ClientError> {
 /// Returns the time until the next attempt or request that was not due yet when the pass began.
 pub(super) async fn next_due(context: &Context, began: Millis) -> Result<Option<Duration>, ClientError> {
     let mut reader = context.vault.read().await?;
-    let attempt = lost_states::next_due(reader.db()?, began).await?;
+    let attempt = lost_states::next_due(reader.db()?, began)?;
     let now = clock::now();
-    let questions = undecrypted::waiting(reader.db()?, now).await?.into_iter().map(|(_, due)| due);
+    let questions = undecrypted::waiting(reader.db()?, now)?.into_iter().map(|(_, due)| due);
     let due = attempt.into_iter().chain(questions.filter(|due| *due > began)).min();
     Ok(due.map(|due| Duration::from_millis(due.0.saturating_sub(now.0)).max(MIN_WAIT)))
 }

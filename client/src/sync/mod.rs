@@ -122,8 +122,7 @@ pub(crate) fn run(
 async fn follow_move(context: &Context, emitter: &Emitter, until: &Until) -> Result<bool, ClientError> {
     let mut backoff = Backoff::connection();
     loop {
-        let Some(moved) = own_move::find(context.vault.read().await?.db()?, MoveStage::ToFollow).await?
-        else {
+        let Some(moved) = own_move::find(context.vault.read().await?.db()?, MoveStage::ToFollow)? else {
             return Ok(true);
         };
         if !moved.is_active(&context.owner.device.device_id()) {
@@ -193,9 +192,9 @@ fn at_relay<'a>(
         let fault = fault(context.owner.alias.clone());
         let mut tx = context.vault.begin().await?;
         match fault {
-            DeviceFault::RolledBack(_) => owner::set_rolled_back(tx.db()?, clock::now()).await?,
-            DeviceFault::Deleted(_) => owner::found_deleted(tx.db()?, clock::now()).await?,
-            _ => owner::set_revoked(tx.db()?, clock::now()).await?,
+            DeviceFault::RolledBack(_) => owner::set_rolled_back(tx.db()?, clock::now())?,
+            DeviceFault::Deleted(_) => owner::found_deleted(tx.db()?, clock::now())?,
+            _ => owner::set_revoked(tx.db()?, clock::now())?,
         }
         tx.commit().await?;
         Err(fault.into())
@@ -313,12 +312,11 @@ async fn pause(
 
 async fn report(context: &Context, emitter: &Emitter) -> Result<SyncReport, ClientError> {
     let mut reader = context.vault.read().await?;
-    let left = outbox::waiting(reader.db()?)
-        .await?
+    let left = outbox::waiting(reader.db()?)?
         .into_iter()
         .map(|waiting| UnsentMessage { local: waiting.local, to: waiting.to, reason: waiting.reason })
         .collect();
-    let asking = requests::open(reader.db()?).await?;
+    let asking = requests::open(reader.db()?)?;
     let requests = asking.iter().filter(|request| request.answer == requests::Answer::Asking).count() as u64;
     Ok(SyncReport { left, requests, ..emitter.counts() })
 }

@@ -27,7 +27,7 @@ const PAGE: u32 = 64;
 
 /// Processes the items of a room that waited for its hub's manifest.
 pub(super) async fn drain_room(context: &Context, emitter: &Emitter, id: RoomId) -> Result<(), ClientError> {
-    let room = room::by_id(context.vault.read().await?.db()?, &id).await?;
+    let room = room::by_id(context.vault.read().await?.db()?, &id)?;
     let Some(room) = room else { return Ok(()) };
     let hub = verification::ask_relay(context, &room.hub).await?;
     for seq in named(context, &id, &hub.ordering).await? {
@@ -35,18 +35,18 @@ pub(super) async fn drain_room(context: &Context, emitter: &Emitter, id: RoomId)
     }
     let mut tx = ClientTx::begin(context).await?;
     // Read again, because the connection may have changed the room meanwhile.
-    if let Some(mut room) = room::by_id(tx.vault.db()?, &id).await? {
-        let waited = deferred::load(tx.vault.db()?, &id).await?.items;
-        decrypt::drain_or_rejoin(&mut tx, &mut room).await?;
+    if let Some(mut room) = room::by_id(tx.vault.db()?, &id)? {
+        let waited = deferred::load(tx.vault.db()?, &id)?.items;
+        decrypt::drain_or_rejoin(&mut tx, &mut room)?;
         // Items that still wait need no new pass.
-        tx.work &= deferred::load(tx.vault.db()?, &id).await?.items < waited;
+        tx.work &= deferred::load(tx.vault.db()?, &id)?.items < waited;
         if room.state == RoomState::Active
-            && decrypt::is_cut_off(&mut tx, &room).await?
-            && !lost_states::is_wanted(tx.vault.db()?, &id).await?
+            && decrypt::is_cut_off(&mut tx, &room)?
+            && !lost_states::is_wanted(tx.vault.db()?, &id)?
         {
             // An item of a later epoch arrived, and the commits that lead there did not.
-            lost_states::begin(tx.vault.db()?, &id, false, Millis::default()).await?;
-            tx.work |= lost_states::is_wanted(tx.vault.db()?, &id).await?;
+            lost_states::begin(tx.vault.db()?, &id, false, Millis::default())?;
+            tx.work |= lost_states::is_wanted(tx.vault.db()?, &id)?;
         }
     }
     let (events, work) = tx.commit().await?;
@@ -67,7 +67,7 @@ async fn named(
 ) -> Result<BTreeSet<ManifestSeq>, ClientError> {
     let (mut named, mut after) = (BTreeSet::new(), 0);
     loop {
-        let page = deferred::next(context.vault.read().await?.db()?, id, after, PAGE).await?;
+        let page = deferred::next(context.vault.read().await?.db()?, id, after, PAGE)?;
         let Some(last) = page.last() else { return Ok(named) };
         after = last.id;
         for held in &page {
@@ -92,8 +92,8 @@ pub(super) async fn resume(context: &Context, emitter: &Emitter) -> Result<(), C
 /// Returns the aliases that have queued messages and no usable room.
 pub(super) async fn without_room(context: &Context) -> Result<Vec<Alias>, ClientError> {
     let mut tx = context.vault.begin().await?;
-    outbox::requeue_from_broken_rooms(tx.db()?).await?;
-    let aliases = outbox::without_room(tx.db()?, clock::now()).await?;
+    outbox::requeue_from_broken_rooms(tx.db()?)?;
+    let aliases = outbox::without_room(tx.db()?, clock::now())?;
     tx.commit().await?;
     Ok(aliases)
 }
@@ -128,7 +128,7 @@ pub(super) async fn provide(
 
 async fn put_reason(context: &Context, alias: &Alias, reason: &str) -> Result<(), ClientError> {
     let mut tx = context.vault.begin().await?;
-    outbox::set_waiting(tx.db()?, alias, Some(reason)).await?;
+    outbox::set_waiting(tx.db()?, alias, Some(reason))?;
     Ok(tx.commit().await?)
 }
 
@@ -142,10 +142,10 @@ async fn fail(
     let mut events = Vec::new();
     let reason = error.to_string();
     let mut tx = context.vault.begin().await?;
-    for local in outbox::intents_for(tx.db()?, alias).await? {
-        outbox::forget_intent(tx.db()?, local).await?;
-        uploads::stop(tx.db()?, local).await?;
-        message::set_failed(tx.db()?, local, error.code(), &reason).await?;
+    for local in outbox::intents_for(tx.db()?, alias)? {
+        outbox::forget_intent(tx.db()?, local)?;
+        uploads::stop(tx.db()?, local)?;
+        message::set_failed(tx.db()?, local, error.code(), &reason)?;
         events.push(Event::Failed { local, code: error.code().to_owned(), reason: reason.clone() });
     }
     tx.commit().await?;

@@ -36,10 +36,10 @@ use crate::vault::rooms::{displaced_chats, roster_checks};
 
 /// Reports new and removed blocks to the relay.
 pub(super) async fn tell_blocks(context: &Context) -> Result<(), ClientError> {
-    let unsynced = contacts::unsynced(context.vault.read().await?.db()?).await?;
+    let unsynced = contacts::unsynced(context.vault.read().await?.db()?)?;
     for (account, blocked) in unsynced {
         // They may be the member who lets this account back into a group, and a new relay would withhold that invitation.
-        if blocked && displaced_chats::has_group_with(context.vault.read().await?.db()?, &account).await? {
+        if blocked && displaced_chats::has_group_with(context.vault.read().await?.db()?, &account)? {
             continue;
         }
         let method = if blocked { Method::PUT } else { Method::DELETE };
@@ -47,7 +47,7 @@ pub(super) async fn tell_blocks(context: &Context) -> Result<(), ClientError> {
         let _: BlockResponse =
             context.relay.ask(&context.owner, "block an account", method, &path, None::<&()>).await?;
         let mut tx = context.vault.begin().await?;
-        contacts::set_synced(tx.db()?, &account, blocked).await?;
+        contacts::set_synced(tx.db()?, &account, blocked)?;
         tx.commit().await?;
     }
     Ok(())
@@ -153,15 +153,15 @@ async fn process_request(
 }
 
 async fn find(context: &Context, room: &RoomId) -> Result<Option<RequestRow>, ClientError> {
-    Ok(requests::by_room(context.vault.read().await?.db()?, room).await?)
+    Ok(requests::by_room(context.vault.read().await?.db()?, room)?)
 }
 
 /// Converts a request for display.
 pub(crate) async fn shown(context: &Context, request: &RequestRow) -> Result<Request, ClientError> {
     let mut reader = context.vault.read().await?;
     let (db, owner) = (reader.db()?, &context.owner);
-    let waiting = deferred::load(&mut *db, &request.room).await?;
-    let hint = hint(db, request, &owner.account.now(), &owner.device.device_id()).await?;
+    let waiting = deferred::load(db, &request.room)?;
+    let hint = hint(db, request, &owner.account.now(), &owner.device.device_id())?;
     Ok(Request { own_device: hint.own_device, people: hint.people, ..request.shown(waiting.items) })
 }
 
@@ -173,8 +173,8 @@ async fn verify(context: &Context, request: &RequestRow) -> Result<bool, ClientE
     }
     let (welcome, contact) = {
         let mut reader = context.vault.read().await?;
-        let welcome = requests::welcome(reader.db()?, &request.room).await?;
-        (welcome, contacts::by_account(reader.db()?, &request.account).await?)
+        let welcome = requests::welcome(reader.db()?, &request.room)?;
+        (welcome, contacts::by_account(reader.db()?, &request.account)?)
     };
     let Some(welcome) = welcome else { return Ok(false) };
     let pinned = contact.is_some_and(|contact| {
@@ -195,7 +195,7 @@ async fn verify(context: &Context, request: &RequestRow) -> Result<bool, ClientE
     let theirs = match known {
         None => true,
         Some(Ok(known)) if known.account.id() == request.account => {
-            let recognised = verification::update_contact(tx.db()?, &known).await;
+            let recognised = verification::update_contact(tx.db()?, &known);
             if let Err(error) = recognised {
                 // The alias belonged to another account before. This sender is a new person and
                 // needs a new consent.
@@ -203,7 +203,7 @@ async fn verify(context: &Context, request: &RequestRow) -> Result<bool, ClientE
                 return Err(error);
             }
             is_theirs(&request.alias, &known.account, request, &welcome)
-                || predates_revocation(tx.db()?, &known.account, &welcome, clock::now()).await?
+                || predates_revocation(tx.db()?, &known.account, &welcome, clock::now())?
         }
         Some(Ok(_)) => false,
         Some(Err(ClientError::Refused {
@@ -217,33 +217,31 @@ async fn verify(context: &Context, request: &RequestRow) -> Result<bool, ClientE
         }
     };
     if theirs {
-        requests::set_verified(tx.db()?, &request.room).await?;
+        requests::set_verified(tx.db()?, &request.room)?;
         // The user may have blocked or rejected them meanwhile.
         if is_welcome
-            && requests::by_room(tx.db()?, &request.room)
-                .await?
-                .is_some_and(|now| now.answer == Answer::Asking)
+            && requests::by_room(tx.db()?, &request.room)?.is_some_and(|now| now.answer == Answer::Asking)
         {
-            requests::set_continues(tx.db()?, &request.room, None, Answer::Accepted).await?;
+            requests::set_continues(tx.db()?, &request.room, None, Answer::Accepted)?;
             if request.kind == RoomKind::Direct {
-                contacts::consent(tx.db()?, &request.account).await?;
+                contacts::consent(tx.db()?, &request.account)?;
             }
         }
         // The user has written to this person, so they are a contact, even if the room came from
         // their side.
-        if !outbox::intents_for(tx.db()?, &request.alias).await?.is_empty() {
-            contacts::consent(tx.db()?, &request.account).await?;
-            requests::answer(tx.db()?, &request.account, Answer::Accepted).await?;
+        if !outbox::intents_for(tx.db()?, &request.alias)?.is_empty() {
+            contacts::consent(tx.db()?, &request.account)?;
+            requests::answer(tx.db()?, &request.account, Answer::Accepted)?;
         }
         // The user accepted this person before their account was known here.
-        if requests::is_consented(tx.db()?, &request.room).await? {
-            contacts::consent(tx.db()?, &request.account).await?;
+        if requests::is_consented(tx.db()?, &request.room)? {
+            contacts::consent(tx.db()?, &request.account)?;
         }
     } else {
-        requests::block(tx.db()?, &request.room).await?;
-        deferred::clear(tx.db()?, &request.room).await?;
+        requests::block(tx.db()?, &request.room)?;
+        deferred::clear(tx.db()?, &request.room)?;
         // If this device is on the roster, another member can invite it.
-        roster_checks::hasten(tx.db()?, clock::now()).await?;
+        roster_checks::hasten(tx.db()?, clock::now())?;
     }
     tx.commit().await?;
     Ok(theirs)
@@ -254,16 +252,16 @@ async fn verify_own(context: &Context, request: &RequestRow) -> Result<bool, Cli
     verification::refresh_own(context).await?;
     let owner = &context.owner;
     let mut tx = context.vault.begin().await?;
-    let welcome = requests::welcome(tx.db()?, &request.room).await?;
+    let welcome = requests::welcome(tx.db()?, &request.room)?;
     let theirs =
         welcome.is_some_and(|welcome| is_theirs(&owner.alias, &owner.account.now(), request, &welcome));
     if theirs {
-        requests::set_verified(tx.db()?, &request.room).await?;
+        requests::set_verified(tx.db()?, &request.room)?;
     } else {
-        requests::block(tx.db()?, &request.room).await?;
-        deferred::clear(tx.db()?, &request.room).await?;
+        requests::block(tx.db()?, &request.room)?;
+        deferred::clear(tx.db()?, &request.room)?;
         // If this device is on the roster, another member can invite it.
-        roster_checks::hasten(tx.db()?, clock::now()).await?;
+        roster_checks::hasten(tx.db()?, clock::now())?;
     }
     tx.commit().await?;
     Ok(theirs)
@@ -271,7 +269,7 @@ async fn verify_own(context: &Context, request: &RequestRow) -> Result<bool, Cli
 
 /// Makes sure that the manifest of the room's hub is stored.
 async fn fetch_hub(context: &Context, request: &RequestRow) -> Result<(), ClientError> {
-    let welcome = requests::welcome(context.vault.read().await?.db()?, &request.room).await?;
+    let welcome = requests::welcome(context.vault.read().await?.db()?, &request.room)?;
     // Errors in the group info are reported when the room is joined.
     if let Some(welcome) = welcome
         && let Some(hub) = hub_of(&welcome)
@@ -286,8 +284,8 @@ async fn fetch_hub(context: &Context, request: &RequestRow) -> Result<(), Client
 async fn fetch_chains(context: &Context, request: &RequestRow) -> Result<(), ClientError> {
     let (welcome, contact) = {
         let mut reader = context.vault.read().await?;
-        let welcome = requests::welcome(reader.db()?, &request.room).await?;
-        (welcome, contacts::by_account(reader.db()?, &request.account).await?)
+        let welcome = requests::welcome(reader.db()?, &request.room)?;
+        (welcome, contacts::by_account(reader.db()?, &request.account)?)
     };
     let room = welcome.and_then(|welcome| Observer::from_group_info(&welcome.group_info).ok());
     let Some(room) = room else { return Ok(()) };
@@ -301,7 +299,7 @@ async fn fetch_chains(context: &Context, request: &RequestRow) -> Result<(), Cli
     let known = verification::look_up(context, &request.alias).await?;
     if known.account.id() == request.account {
         let mut tx = context.vault.begin().await?;
-        let recognised = verification::update_contact(tx.db()?, &known).await;
+        let recognised = verification::update_contact(tx.db()?, &known);
         tx.commit().await?;
         recognised?;
     }
@@ -330,19 +328,19 @@ pub(crate) async fn join_now(
     request: &RequestRow,
 ) -> Result<Option<Vec<Event>>, ClientError> {
     let mut tx = ClientTx::begin(context).await?;
-    let welcome = requests::welcome(tx.vault.db()?, &request.room).await?;
+    let welcome = requests::welcome(tx.vault.db()?, &request.room)?;
     let own = &context.owner.account;
     let inviter = if request.account == own.id() {
         Some(own.now())
     } else {
-        contacts::by_account(tx.vault.db()?, &request.account).await?.map(|contact| Arc::new(contact.account))
+        contacts::by_account(tx.vault.db()?, &request.account)?.map(|contact| Arc::new(contact.account))
     };
     let (Some(welcome), Some(inviter)) = (welcome, inviter) else {
         tx.commit().await?;
         return Ok(None);
     };
     let hub = match hub_of(&welcome) {
-        Some(domain) => verification::pinned_relay(tx.vault.db()?, &domain).await?,
+        Some(domain) => verification::pinned_relay(tx.vault.db()?, &domain)?,
         None => {
             let why = "its group info is invalid".to_owned();
             return Err(ClientError::Room { doing: format!("join the room of {}", request.alias), why });
@@ -352,7 +350,7 @@ pub(crate) async fn join_now(
         tx.commit().await?;
         return Ok(None);
     };
-    let decision = match manifest_chain::check_decision(tx.vault.db()?, &hub, &welcome.decided).await? {
+    let decision = match manifest_chain::check_decision(tx.vault.db()?, &hub, &welcome.decided)? {
         SignatureCheck::Holds(decision) => decision,
         SignatureCheck::NeedsManifest => {
             tx.commit().await?;
@@ -362,7 +360,7 @@ pub(crate) async fn join_now(
             return Err(ClientError::Room { doing: format!("join the room of {}", request.alias), why });
         }
     };
-    Box::pin(join(&mut tx, request, &welcome, &inviter, &hub, &decision)).await?;
+    join(&mut tx, request, &welcome, &inviter, &hub, &decision)?;
     let (events, _) = tx.commit().await?;
     context.signals.connection.notify_one();
     context.signals.want_work();
@@ -377,12 +375,12 @@ pub(super) async fn give_up(
     error: &ClientError,
 ) -> Result<(), ClientError> {
     let mut tx = ClientTx::begin(context).await?;
-    requests::block(tx.vault.db()?, &request.room).await?;
-    deferred::clear(tx.vault.db()?, &request.room).await?;
+    requests::block(tx.vault.db()?, &request.room)?;
+    deferred::clear(tx.vault.db()?, &request.room)?;
     // The person's messages in other rooms have waited for this one. They are decrypted before
     // newer ones.
-    drain_with(&mut tx, &request.account).await?;
-    tx.compare_rooms_soon().await?;
+    drain_with(&mut tx, &request.account)?;
+    tx.compare_rooms_soon()?;
     let (events, _) = tx.commit().await?;
     context.signals.connection.notify_one();
     // The next pass processes items that need a missing manifest.
@@ -400,6 +398,6 @@ pub(super) async fn give_up(
 
 async fn put_reason(context: &Context, room: &RoomId, reason: &str) -> Result<(), ClientError> {
     let mut tx = context.vault.begin().await?;
-    requests::set_reason(tx.db()?, room, reason).await?;
+    requests::set_reason(tx.db()?, room, reason)?;
     Ok(tx.commit().await?)
 }

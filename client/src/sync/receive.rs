@@ -4,6 +4,7 @@
 use std::collections::VecDeque;
 use std::time::Duration;
 
+use posthouse_runtime::task::pause;
 use posthouse_runtime::time::Instant;
 use posthouse_spec::cbor::Cbor as _;
 use posthouse_spec::client::Delivery;
@@ -53,9 +54,7 @@ impl Held {
     pub(super) async fn release(&mut self, context: &Context, emitter: &Emitter) -> Result<(), ClientError> {
         while let Some(event) = self.waiting.front() {
             let is_gone = match message_of(event).filter(|shown| shown.timer.is_some()) {
-                Some(shown) => {
-                    message::by_local(context.vault.read().await?.db()?, shown.local).await?.is_none()
-                }
+                Some(shown) => message::by_local(context.vault.read().await?.db()?, shown.local)?.is_none(),
                 None => false,
             };
             self.ready.extend(self.waiting.pop_front().filter(|_| !is_gone));
@@ -118,19 +117,20 @@ async fn take_some(
 ) -> Result<MailboxSeq, ClientError> {
     let mut tx = ClientTx::begin(context).await?;
     let began = Instant::now();
-    let mut cursor = owner::positions(tx.vault.db()?).await?.cursor;
+    let mut cursor = owner::positions(tx.vault.db()?)?.cursor;
     while let Some(push) = pushes.split_off_first() {
         // The relay repeats items whose acknowledgement it did not get.
         if push.seq <= cursor {
             continue;
         }
-        take_one(&mut tx, push).await?;
+        pause().await;
+        take_one(&mut tx, push)?;
         cursor = push.seq;
         if context.vault.is_wanted() && began.elapsed() >= TURN {
             break;
         }
     }
-    owner::set_cursor(tx.vault.db()?, cursor).await?;
+    owner::set_cursor(tx.vault.db()?, cursor)?;
     let timers = tx.timers;
     let (events, work) = tx.commit().await?;
     held.add(context, events);
@@ -144,7 +144,7 @@ async fn take_some(
     Ok(cursor)
 }
 
-async fn take_one(tx: &mut ClientTx<'_>, push: &Push) -> Result<(), ClientError> {
+fn take_one(tx: &mut ClientTx<'_>, push: &Push) -> Result<(), ClientError> {
     let item = match Delivery::from_cbor(&push.item) {
         Ok(item) => item,
         Err(fault) => {
@@ -154,119 +154,114 @@ async fn take_one(tx: &mut ClientTx<'_>, push: &Push) -> Result<(), ClientError>
         }
     };
     match &item {
-        Delivery::Welcome(invitation) => welcome::take(tx, invitation).await,
-        Delivery::Notice(notice) => lost_messages::take_notice(tx, notice).await,
-        Delivery::Restored(restored) => lost_messages::after_restore(tx, &restored.relay).await,
-        Delivery::Card(card) => cards::take(tx, card).await,
-        Delivery::Message(message) => route(tx, &message.room, &item).await,
-        Delivery::Decided(decided) => route(tx, &decided.room, &item).await,
-        Delivery::EpochEnd(end) => route(tx, &end.room, &item).await,
-        Delivery::Account(word) => take_account(tx, word).await,
-        Delivery::Contradiction(told) => route(tx, &told.room, &item).await,
+        Delivery::Welcome(invitation) => welcome::take(tx, invitation),
+        Delivery::Notice(notice) => lost_messages::take_notice(tx, notice),
+        Delivery::Restored(restored) => lost_messages::after_restore(tx, &restored.relay),
+        Delivery::Card(card) => cards::take(tx, card),
+        Delivery::Message(message) => route(tx, &message.room, &item),
+        Delivery::Decided(decided) => route(tx, &decided.room, &item),
+        Delivery::EpochEnd(end) => route(tx, &end.room, &item),
+        Delivery::Account(word) => take_account(tx, word),
+        Delivery::Contradiction(told) => route(tx, &told.room, &item),
     }
 }
 
 /// Processes an item of a room, or stores it until that is possible.
-async fn route(tx: &mut ClientTx<'_>, id: &RoomId, item: &Delivery) -> Result<(), ClientError> {
-    let room = room::by_id(tx.vault.db()?, id).await?;
+fn route(tx: &mut ClientTx<'_>, id: &RoomId, item: &Delivery) -> Result<(), ClientError> {
+    let room = room::by_id(tx.vault.db()?, id)?;
     let request = match &room {
         Some(room) if room.is_in_use() => None,
-        _ => requests::by_room(tx.vault.db()?, id).await?,
+        _ => requests::by_room(tx.vault.db()?, id)?,
     };
     match (room, request) {
-        (_, Some(request)) => for_request(tx, &request, item).await,
-        (Some(mut room), None) => into_room(tx, &mut room, item).await,
+        (_, Some(request)) => for_request(tx, &request, item),
+        (Some(mut room), None) => into_room(tx, &mut room, item),
         // Without a room or an invitation, an epoch is meaningless.
         (None, None) if matches!(item, Delivery::EpochEnd(_)) => Ok(()),
-        (None, None) => tx.defer_unknown(id, item).await,
+        (None, None) => tx.defer_unknown(id, item),
     }
 }
 
-async fn into_room(tx: &mut ClientTx<'_>, room: &mut RoomRow, item: &Delivery) -> Result<(), ClientError> {
+fn into_room(tx: &mut ClientTx<'_>, room: &mut RoomRow, item: &Delivery) -> Result<(), ClientError> {
     let epoch = room.epoch;
     if let Delivery::Decided(delivery) = item
         && let Ok(decision) = delivery.decided.decision.peek()
-        && roster_checks::has_other_commit(tx.vault.db()?, &room.room, decision.epoch, &decision.commit)
-            .await?
+        && roster_checks::has_other_commit(tx.vault.db()?, &room.room, decision.epoch, &decision.commit)?
     {
         let now = tx.now;
-        roster_checks::suspect(tx.vault.db()?, Some(&room.room), now).await?;
+        roster_checks::suspect(tx.vault.db()?, Some(&room.room), now)?;
         tx.work = true;
     }
     if let Delivery::Message(message) = item {
-        left_behind::tell_invited(tx, room, message.received).await?;
+        left_behind::tell_invited(tx, room, message.received)?;
     }
     // The item may be of another branch of the room. If it is, its author repeats it in the successor.
-    if roster_checks::find_suspect(tx.vault.db()?, &room.room).await?.is_some() {
+    if roster_checks::find_suspect(tx.vault.db()?, &room.room)?.is_some() {
         if room.is_current() {
-            tx.defer(&room.room, item).await?;
+            tx.defer(&room.room, item)?;
         }
-        return left_behind::send_cards(tx, room).await;
+        return left_behind::send_cards(tx, room);
     }
     // A room that lost its state still decrypts what it can.
-    if desync::ignores(tx, room, item).await? {
+    if desync::ignores(tx, room, item)? {
         return Ok(());
     }
-    let taken = match decrypt::take(tx, room, item).await {
+    let taken = match decrypt::take(tx, room, item) {
         // An error in one room must not block the whole mailbox.
         Err(ClientError::Room { doing, why }) => {
-            desync::mark_desynced(tx, room, &format!("could not {doing}: {why}")).await?;
+            desync::mark_desynced(tx, room, &format!("could not {doing}: {why}"))?;
             ItemOutcome::Done
         }
         taken => taken?,
     };
     if taken == ItemOutcome::Later
-        && !tx.defer(&room.room, item).await?
+        && !tx.defer(&room.room, item)?
         && let Delivery::Message(message) = item
     {
         let reason = "too many messages of a later epoch are waiting; ask the sender to repeat this one";
-        decrypt::put_line(tx, room, message, reason, None).await?;
+        decrypt::put_line(tx, room, message, reason, None)?;
     }
     if let Delivery::Message(message) = item
         && message.epoch > room.epoch
     {
-        lost_messages::redirect(tx, room).await?;
-        left_behind::tell_possible_authors(tx, room, &message.origin).await?;
+        lost_messages::redirect(tx, room)?;
+        left_behind::tell_possible_authors(tx, room, &message.origin)?;
     }
     if room.epoch > epoch {
-        decrypt::drain(tx, room).await?;
+        decrypt::drain(tx, room)?;
     }
     Ok(())
 }
 
-async fn for_request(
-    tx: &mut ClientTx<'_>,
-    request: &RequestRow,
-    item: &Delivery,
-) -> Result<(), ClientError> {
+fn for_request(tx: &mut ClientTx<'_>, request: &RequestRow, item: &Delivery) -> Result<(), ClientError> {
     if request.answer == Answer::Blocked {
         return Ok(());
     }
     // A commit can decide whether a successor is followed.
     tx.work |= request.continues.is_some() && matches!(item, Delivery::Decided(_));
-    if !tx.defer(&request.room, item).await? {
-        requests::count_dropped(tx.vault.db()?, &request.room).await?;
+    if !tx.defer(&request.room, item)? {
+        requests::count_dropped(tx.vault.db()?, &request.room)?;
     }
     Ok(())
 }
 
 /// Processes a notice that an account has new or revoked devices. Known changes take effect at
 /// once.
-async fn take_account(tx: &mut ClientTx<'_>, word: &AccountDelivery) -> Result<(), ClientError> {
+fn take_account(tx: &mut ClientTx<'_>, word: &AccountDelivery) -> Result<(), ClientError> {
     let own = tx.owner.account.now();
     let known = if word.account == own.id() {
         Some(own.seq())
     } else {
-        contacts::seq(tx.vault.db()?, &word.account).await?
+        contacts::seq(tx.vault.db()?, &word.account)?
     };
     if known.is_some_and(|known| known >= word.seq) {
-        devices::follow(tx, &word.account, Urgency::Soon).await?;
+        devices::follow(tx, &word.account, Urgency::Soon)?;
         // A chain that came through a room may be a thief's, and longer than the relay's.
-        if !account_news::is_hearsay(tx.vault.db()?, &word.account).await? {
+        if !account_news::is_hearsay(tx.vault.db()?, &word.account)? {
             return Ok(());
         }
     }
-    wanted_chains::want(tx.vault.db()?, &word.account, &word.home).await?;
+    wanted_chains::want(tx.vault.db()?, &word.account, &word.home)?;
     tx.work = true;
     Ok(())
 }

@@ -22,11 +22,11 @@ const MIN_WAIT: Duration = Duration::from_millis(10);
 pub(super) async fn due(context: &Context) -> Result<Vec<RoomId>, ClientError> {
     let mut tx = context.vault.begin().await?;
     let now = clock::now();
-    deadlines::clamp(tx.db()?, now).await?;
+    deadlines::clamp(tx.db()?, now)?;
     if context.signals.is_caught_up() {
-        memberships::clamp(tx.db()?, context.signals.correct_time(now)).await?;
+        memberships::clamp(tx.db()?, context.signals.correct_time(now))?;
     }
-    let rooms = changes::rooms(tx.db()?, now).await?;
+    let rooms = changes::rooms(tx.db()?, now)?;
     tx.commit().await?;
     Ok(rooms)
 }
@@ -41,24 +41,23 @@ pub(super) async fn advance(context: &Context, emitter: &Emitter, room: RoomId) 
 /// Returns the time until the next change that waits for nothing else, and that was not due yet
 /// when the pass began.
 pub(super) async fn next_due(context: &Context, began: Millis) -> Result<Option<Duration>, ClientError> {
-    let due = changes::next_due(context.vault.read().await?.db()?, began).await?;
+    let due = changes::next_due(context.vault.read().await?.db()?, began)?;
     let now = clock::now();
     Ok(due.map(|due| Duration::from_millis(due.0.saturating_sub(now.0)).max(MIN_WAIT)))
 }
 
 /// Returns true if a change is in progress that needs no action of the user.
 pub(super) async fn is_moving(context: &Context) -> Result<bool, ClientError> {
-    Ok(changes::is_moving(context.vault.read().await?.db()?).await?)
+    Ok(changes::is_moving(context.vault.read().await?.db()?)?)
 }
 
 /// Queues the end of this account's time as the owner of a successor, where that is due.
 pub(super) async fn step_down(context: &Context) -> Result<(), ClientError> {
     let founded =
-        successors::founded_below_owner(context.vault.read().await?.db()?, &context.owner.account.id())
-            .await?;
+        successors::founded_below_owner(context.vault.read().await?.db()?, &context.owner.account.id())?;
     if !founded.is_empty() {
         let mut tx = ClientTx::begin(context).await?;
-        owners::step_down(&mut tx).await?;
+        owners::step_down(&mut tx)?;
         if tx.commit().await?.1 {
             context.signals.want_work();
         }

@@ -15,6 +15,7 @@ use posthouse_spec::room::LeaveClaim;
 use posthouse_spec::room::Role;
 use posthouse_spec::{Epoch, Millis, PublicKey, RoomId, Signed};
 use reqwest::Method;
+use rusqlite::Connection;
 
 use super::emitter::Emitter;
 use crate::clock;
@@ -29,7 +30,6 @@ use crate::rooms::moving::successor::Purpose;
 use crate::rooms::moving::{membership, moved_accounts, moved_members, successor, suspended_moves};
 use crate::vault::account::owner::Owner;
 use crate::vault::account::records;
-use crate::vault::db::sql::SqliteConnection;
 use crate::vault::delivery::missing;
 use crate::vault::delivery::sent_counts::{self, Marker};
 use crate::vault::messages::deferred;
@@ -57,8 +57,8 @@ const MAX_ROOMS: usize = 100_000;
 const DOING: &str = "compare the rooms with the relay";
 
 /// Checks whether the comparison of all rooms is due. A time far ahead was set by a wrong clock.
-pub(super) async fn is_due(db: &mut SqliteConnection, now: Millis) -> Result<bool, VaultError> {
-    Ok(!(now.after(1)..=now.after(INTERVAL_MS)).contains(&roster_checks::due(db).await?))
+pub(super) fn is_due(db: &Connection, now: Millis) -> Result<bool, VaultError> {
+    Ok(!(now.after(1)..=now.after(INTERVAL_MS)).contains(&roster_checks::due(db)?))
 }
 
 /// Compares all rooms.
@@ -66,20 +66,20 @@ pub(super) async fn compare_all(context: &Context, emitter: &Emitter) -> Result<
     // This time stays if the request fails. An earlier one shows that another reason has come up meanwhile.
     let regular = clock::now().after(RETRY_MS);
     let mut tx = context.vault.begin().await?;
-    roster_checks::set_due(tx.db()?, regular).await?;
+    roster_checks::set_due(tx.db()?, regular)?;
     tx.commit().await?;
     let listed = list(context).await?;
     let mut tx = context.vault.begin().await?;
     let (db, now) = (tx.db()?, clock::now());
-    let hastened = Some(roster_checks::due(db).await?).filter(|due| *due < regular);
+    let hastened = Some(roster_checks::due(db)?).filter(|due| *due < regular);
     let (mut lacking, mut next) = (Vec::new(), hastened.unwrap_or(now.after(INTERVAL_MS)));
     for (id, epoch) in listed.iter().flatten() {
-        if is_lacking(db, id, *epoch).await? {
-            let (attempts, due) = roster_checks::find_lacking(db, id).await?.unwrap_or_default();
+        if is_lacking(db, id, *epoch)? {
+            let (attempts, due) = roster_checks::find_lacking(db, id)?.unwrap_or_default();
             let due = if due <= now {
                 lacking.push((*id, *epoch, attempts));
                 let due = now.after(FIRST_WAIT_MS << attempts.min(16));
-                roster_checks::put_lacking(db, id, attempts + 1, due).await?;
+                roster_checks::put_lacking(db, id, attempts + 1, due)?;
                 due
             } else {
                 due
@@ -89,42 +89,42 @@ pub(super) async fn compare_all(context: &Context, emitter: &Emitter) -> Result<
     }
     let mut overdue = Vec::new();
     if let Some(listed) = &listed {
-        for (room, expected) in room::awaited_groups(db).await? {
+        for (room, expected) in room::awaited_groups(db)? {
             if now < expected {
                 next = next.min(expected);
             } else if !listed.contains_key(&room.room) {
                 overdue.push(room);
             }
         }
-        for room in room::open_chats(db).await?.iter().filter(|room| room.state == RoomState::Active) {
+        for room in room::open_chats(db)?.iter().filter(|room| room.state == RoomState::Active) {
             // Either this device or the relay has missed commits. The relay's log tells which.
             if listed.get(&room.room) != Some(&room.epoch) {
-                lost_states::begin(db, &room.room, false, now.after(FIRST_WAIT_MS)).await?;
+                lost_states::begin(db, &room.room, false, now.after(FIRST_WAIT_MS))?;
             }
         }
         if hastened.is_none() {
-            deferred::clear_unknown(db).await?;
+            deferred::clear_unknown(db)?;
         }
     }
-    missing::ask_all_again(db, now).await?;
-    let has_been_away = roster_checks::has_been_away(db, now).await?;
-    let has_resumed = wanted_chains::resume(db).await?;
-    if wanted_chains::want_silent(db, &context.owner.account.id()).await? || has_resumed {
+    missing::ask_all_again(db, now)?;
+    let has_been_away = roster_checks::has_been_away(db, now)?;
+    let has_resumed = wanted_chains::resume(db)?;
+    if wanted_chains::want_silent(db, &context.owner.account.id())? || has_resumed {
         context.signals.want_work();
     }
-    roster_checks::set_done(db, now).await?;
+    roster_checks::set_done(db, now)?;
     if has_been_away {
-        invite_links::set_doubted(db, None, context.owner.account.now().devices().len() > 1).await?;
-        teams::forget_choices(db).await?;
+        invite_links::set_doubted(db, None, context.owner.account.now().devices().len() > 1)?;
+        teams::forget_choices(db)?;
         // Mail may have expired, in any chat.
-        wanted_chains::want_members(db, &context.owner.account.id()).await?;
-        let chats = room::open_chats(db).await?.into_iter().map(|room| room.room);
-        for room in chats.chain(room::device_room(db).await?) {
-            sent_counts::want_marker(db, &room, Marker::Asking).await?;
+        wanted_chains::want_members(db, &context.owner.account.id())?;
+        let chats = room::open_chats(db)?.into_iter().map(|room| room.room);
+        for room in chats.chain(room::device_room(db)?) {
+            sent_counts::want_marker(db, &room, Marker::Asking)?;
         }
         context.signals.want_work();
     }
-    roster_checks::set_due(db, next).await?;
+    roster_checks::set_due(db, next)?;
     tx.commit().await?;
     for (id, epoch, attempts) in lacking {
         ask_members(context, &id, epoch, attempts).await?;
@@ -142,12 +142,12 @@ async fn close_if_ended(context: &Context, emitter: &Emitter, room: &RoomRow) ->
     let state = CompareRequest { epoch: room.epoch, commits: Vec::new() };
     if compare(context, &room.room, &state).await?.is_some_and(|answer| answer.membership_ended) {
         let mut tx = ClientTx::begin(context).await?;
-        if let Some(mut room) = room::by_id(tx.vault.db()?, &room.room).await?
-            && membership::recovered::is_waiting(&mut tx, &room).await?
-            && let invitations = requests::to_successors(tx.vault.db()?).await?
+        if let Some(mut room) = room::by_id(tx.vault.db()?, &room.room)?
+            && membership::recovered::is_waiting(&mut tx, &room)?
+            && let invitations = requests::to_successors(tx.vault.db()?)?
             && invitations.iter().all(|request| request.continues != Some(room.room))
         {
-            membership::recovered::close(&mut tx, &mut room).await?;
+            membership::recovered::close(&mut tx, &mut room)?;
         }
         emitter.emit_all(tx.commit().await?.0).await;
     }
@@ -181,18 +181,18 @@ fn if_supported<T>(answer: Result<T, ClientError>) -> Result<Option<T>, ClientEr
 }
 
 /// Checks whether this device is not in a room that lists it, and has no invitation that is open or was refused.
-async fn is_lacking(db: &mut SqliteConnection, id: &RoomId, epoch: Epoch) -> Result<bool, VaultError> {
-    let is_missing = match room::by_id(db, id).await? {
+fn is_lacking(db: &Connection, id: &RoomId, epoch: Epoch) -> Result<bool, VaultError> {
+    let is_missing = match room::by_id(db, id)? {
         Some(room) if room.state == RoomState::Removed => room.epoch.next() < epoch,
         Some(room) if room.state == RoomState::Left => {
-            room.is_current() && !members::list(db, id).await?.is_empty()
+            room.is_current() && !members::list(db, id)?.is_empty()
         }
-        Some(room) => room.is_current() && room::is_awaited(db, &room.chat).await?,
+        Some(room) => room.is_current() && room::is_awaited(db, &room.chat)?,
         None => true,
     };
     Ok(is_missing
-        && requests::welcome(db, id).await?.is_none()
-        && records::find(db, &format!("refused/{id}")).await?.is_none_or(|record| record.value.is_none()))
+        && requests::welcome(db, id)?.is_none()
+        && records::find(db, &format!("refused/{id}"))?.is_none_or(|record| record.value.is_none()))
 }
 
 async fn compare(
@@ -222,8 +222,8 @@ async fn ask_members(
     let Some(CompareResponse { members, leaf_key: Some(key), .. }) = roster else { return Ok(()) };
     let leaves = List::new(Vec::from_iter(PublicKey::from_slice(&key.0))).unwrap_or_default();
     let mut tx = ClientTx::begin(context).await?;
-    let card = match room::by_id(tx.vault.db()?, room).await?.filter(|row| row.state == RoomState::Left) {
-        Some(row) if leaving::repeat(&mut tx, &row, &leaves).await? => {
+    let card = match room::by_id(tx.vault.db()?, room)?.filter(|row| row.state == RoomState::Left) {
+        Some(row) if leaving::repeat(&mut tx, &row, &leaves)? => {
             leaving::claim(&mut tx, room).filter(|_| epoch != row.epoch).map(Card::Leave)
         }
         Some(row) if epoch <= row.epoch.next() => None,
@@ -245,9 +245,9 @@ async fn ask_members(
     let found = join_all(asked).await;
     let mut tx = context.vault.begin().await?;
     // The invitation may have come meanwhile.
-    if is_lacking(tx.db()?, room, Epoch(u64::MAX)).await? {
+    if is_lacking(tx.db()?, room, Epoch(u64::MAX))? {
         for member in found.into_iter().flatten().map(|found| found.known.account) {
-            moved_accounts::queue_card(tx.db()?, &member, member.home(), &card).await?;
+            moved_accounts::queue_card(tx.db()?, &member, member.home(), &card)?;
         }
     }
     tx.commit().await?;
@@ -263,9 +263,8 @@ pub(super) async fn examine(
 ) -> Result<(), ClientError> {
     let id = &suspect.room;
     let mut reader = context.vault.read().await?;
-    let epoch = room::by_id(reader.db()?, id).await?.map_or(Epoch(0), |room| room.epoch);
-    let commits = roster_checks::commits(reader.db()?, id)
-        .await?
+    let epoch = room::by_id(reader.db()?, id)?.map_or(Epoch(0), |room| room.epoch);
+    let commits = roster_checks::commits(reader.db()?, id)?
         .iter()
         .map(|hash| Base64(hash.as_bytes().to_vec()))
         .collect();
@@ -276,31 +275,28 @@ pub(super) async fn examine(
         answer => answer.unwrap_or_default(),
     };
     let mut tx = ClientTx::begin(context).await?;
-    let Some(mut room) = room::by_id(tx.vault.db()?, id).await?.filter(RoomRow::is_current) else {
+    let Some(mut room) = room::by_id(tx.vault.db()?, id)?.filter(RoomRow::is_current) else {
         return Ok(());
     };
     if let Some(answer) = answer.as_ref().filter(|answer| answer.kept.is_some() && suspect.kept.is_none()) {
         let roster: Vec<_> = answer.members.iter().map(|member| member.account).collect();
-        membership::left_behind::note_lost_removals(&mut tx, &room, &roster).await?;
+        membership::left_behind::note_lost_removals(&mut tx, &room, &roster)?;
     }
     match answer
         .and_then(|answer| Some((answer.kept?, answer.known)))
         .filter(|_| room.state == RoomState::Active)
     {
-        Some((kept, is_known)) => {
-            recover(
-                &mut tx,
-                &room,
-                SuspectRoom { kept: Some(kept), ..suspect },
-                is_known,
-                suspect.kept.is_some(),
-            )
-            .await?
-        }
+        Some((kept, is_known)) => recover(
+            &mut tx,
+            &room,
+            SuspectRoom { kept: Some(kept), ..suspect },
+            is_known,
+            suspect.kept.is_some(),
+        )?,
         None => {
-            roster_checks::end_suspicion(tx.vault.db()?, id).await?;
+            roster_checks::end_suspicion(tx.vault.db()?, id)?;
             if room.state == RoomState::Active {
-                decrypt::drain_or_rejoin(&mut tx, &mut room).await?;
+                decrypt::drain_or_rejoin(&mut tx, &mut room)?;
             }
         }
     }
@@ -311,7 +307,7 @@ pub(super) async fn examine(
 }
 
 /// Acts on a confirmed loss. `has_waited` means that other relays and members have had their time to repair it.
-async fn recover(
+fn recover(
     tx: &mut ClientTx<'_>,
     room: &RoomRow,
     suspect: SuspectRoom,
@@ -319,7 +315,7 @@ async fn recover(
     has_waited: bool,
 ) -> Result<(), ClientError> {
     let (id, own, now) = (&room.room, &tx.owner.alias.domain, tx.now);
-    let (kept, members) = (suspect.kept.unwrap_or(Epoch(0)), members::list(tx.vault.db()?, id).await?);
+    let (kept, members) = (suspect.kept.unwrap_or(Epoch(0)), members::list(tx.vault.db()?, id)?);
     if room.hub != *own && !is_known {
         // Only an invitation tells this relay of the room again.
         let device = tx.owner.device.device_id();
@@ -329,28 +325,26 @@ async fn recover(
         displaced_chats::put(
             tx.vault.db()?,
             &DisplacedChat { room: *id, claim, founds: false, attempts: 0, due: Millis(0) },
-        )
-        .await?;
-        roster_checks::end_suspicion(tx.vault.db()?, id).await?;
-        return Ok(room::set_awaited(tx.vault.db()?, id, now).await?);
+        )?;
+        roster_checks::end_suspicion(tx.vault.db()?, id)?;
+        return Ok(room::set_awaited(tx.vault.db()?, id, now)?);
     }
-    let invitations = requests::to_successors(tx.vault.db()?).await?;
+    let invitations = requests::to_successors(tx.vault.db()?)?;
     let is_invited = invitations.iter().any(|request| {
         request.continues == Some(*id) && now < tx.local_time(request.received).after(RECOVERY_MS)
     });
-    if room.hub != *own || has_waited && (is_invited || owners::are_deleted(tx.vault.db()?, room).await?) {
+    if room.hub != *own || has_waited && (is_invited || owners::are_deleted(tx.vault.db()?, room)?) {
         // The relay catches up with the hub, another member has been faster, or a person has to take the group over.
         let wait = (now.0.saturating_sub(suspect.since.0) / 2).clamp(2_000, 4 * RECOVERY_MS);
-        return Ok(roster_checks::set_kept(tx.vault.db()?, id, kept, now.after(wait)).await?);
+        return Ok(roster_checks::set_kept(tx.vault.db()?, id, kept, now.after(wait))?);
     }
-    let role = contexts::newest(tx.vault.db()?, id)
-        .await?
+    let role = contexts::newest(tx.vault.db()?, id)?
         .map_or(Role::Member, |context| context.role(&tx.owner.account.id()));
     let can_recover = is_known && members.iter().any(|member| member.row.home != *own);
     let wait = moved_members::founding_delay(role, members.len()) + if can_recover { RECOVERY_MS } else { 0 };
-    roster_checks::set_kept(tx.vault.db()?, id, kept, now.after(wait)).await?;
+    roster_checks::set_kept(tx.vault.db()?, id, kept, now.after(wait))?;
     if has_waited {
-        successor::found(tx, room, Purpose::Heal).await?;
+        successor::found(tx, room, Purpose::Heal)?;
     }
     Ok(())
 }

@@ -71,7 +71,7 @@ pub(super) async fn run(context: &Context, emitter: &Emitter, mode: Mode) -> Res
     let once = matches!(mode, Mode::Once(_));
     let submitter = Submitter::resume(context, emitter, ready.accepted, ready.submit_window).await?;
     let slots = Slots::resume(context, &ready, once).await?;
-    let cursor = owner::positions(context.vault.read().await?.db()?).await?.cursor;
+    let cursor = owner::positions(context.vault.read().await?.db()?)?.cursor;
     let (out, frames) = mpsc::channel(OUT_QUEUE);
     let mut connection = Connection {
         context,
@@ -111,8 +111,8 @@ pub(super) async fn run(context: &Context, emitter: &Emitter, mode: Mode) -> Res
 /// Sends the hello and waits for the answer.
 async fn greet(context: &Context, writer: &mut Writer, reader: &mut Reader) -> Result<Ready, ClientError> {
     let mut vault = context.vault.read().await?;
-    let positions = owner::positions(vault.db()?).await?;
-    let seen = slot_state::seen(vault.db()?).await?;
+    let positions = owner::positions(vault.db()?)?;
+    let seen = slot_state::seen(vault.db()?)?;
     drop(vault);
     let hello = Hello {
         version: SOCKET_VERSION,

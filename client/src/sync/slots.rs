@@ -63,8 +63,8 @@ impl Slots {
     /// Prepares slots that the relay may not have stored.
     pub(super) async fn resume(context: &Context, ready: &Ready, once: bool) -> Result<Self, ClientError> {
         let mut tx = context.vault.begin().await?;
-        let seen = slot_state::seen(tx.db()?).await?;
-        slot_state::want_unstored(tx.db()?).await?;
+        let seen = slot_state::seen(tx.db()?)?;
+        slot_state::want_unstored(tx.db()?)?;
         tx.commit().await?;
         Ok(Self {
             on: ready.slots.is_some(),
@@ -87,7 +87,7 @@ impl Slots {
 
     /// Returns true if a short sync can end, as far as slots are concerned.
     pub(super) async fn is_done(&mut self, context: &Context) -> Result<bool, ClientError> {
-        let wanted = !slot_state::wanted(context.vault.read().await?.db()?, 1).await?.is_empty();
+        let wanted = !slot_state::wanted(context.vault.read().await?.db()?, 1)?.is_empty();
         let done = !self.on || (!wanted && self.in_flight.is_empty() && self.seen >= self.head);
         let since = *self.idle_since.get_or_insert_with(Instant::now);
         Ok((done && context.typing.is_empty()) || since.elapsed() >= MAX_IDLE_WAIT)
@@ -108,7 +108,7 @@ impl Slots {
         self.tell_typing(context, out).await?;
         let room = AT_ONCE.saturating_sub(self.in_flight.len()).min(out.capacity() / 2);
         let limit = u32::try_from(room).unwrap_or(0);
-        if limit == 0 || slot_state::wanted(context.vault.read().await?.db()?, 1).await?.is_empty() {
+        if limit == 0 || slot_state::wanted(context.vault.read().await?.db()?, 1)?.is_empty() {
             self.due = None;
             return Ok(());
         }
@@ -118,7 +118,7 @@ impl Slots {
             return Ok(());
         }
         let mut tx = ClientTx::begin(context).await?;
-        let puts = slots::encrypt_changed(&mut tx, limit).await?;
+        let puts = slots::encrypt_changed(&mut tx, limit)?;
         let (events, _) = tx.commit().await?;
         emitter.emit_all(events).await;
         self.due = None;
@@ -156,13 +156,13 @@ impl Slots {
             {
                 self.in_flight.remove(&place);
             }
-            if slots::take(&mut tx, &push).await? == ItemOutcome::Later && self.early.len() < MAX_EARLY {
+            if slots::take(&mut tx, &push)? == ItemOutcome::Later && self.early.len() < MAX_EARLY {
                 self.early.push(push);
             }
         }
         let first = self.early.iter().map(|push| push.change).min();
         let seen = first.map_or(self.seen, |first| SlotChange(first.0.saturating_sub(1)));
-        slot_state::set_seen(tx.vault.db()?, seen).await?;
+        slot_state::set_seen(tx.vault.db()?, seen)?;
         let (events, _) = tx.commit().await?;
         emitter.emit_all(events).await;
         self.idle_since = None;
@@ -213,7 +213,7 @@ pub(super) async fn receive_ephemeral(
     push: &EphemeralPush,
 ) -> Result<(), ClientError> {
     let mut tx = context.vault.begin().await?;
-    let heard = read_ephemeral(&mut tx, context, push).await;
+    let heard = read_ephemeral(&mut tx, context, push);
     tx.commit().await?;
     if let Some(news) = heard? {
         emitter.emit(Event::Typing(news)).await;
@@ -221,12 +221,12 @@ pub(super) async fn receive_ephemeral(
     Ok(())
 }
 
-async fn read_ephemeral(
+fn read_ephemeral(
     tx: &mut crate::vault::Tx<'_>,
     context: &Context,
     push: &EphemeralPush,
 ) -> Result<Option<TypingUpdate>, ClientError> {
-    let Some(row) = room::by_id(tx.db()?, &push.room).await? else { return Ok(None) };
+    let Some(row) = room::by_id(tx.db()?, &push.room)? else { return Ok(None) };
     if row.state != RoomState::Active || row.epoch != push.epoch || !row.is_current() {
         return Ok(None);
     }
@@ -235,16 +235,16 @@ async fn read_ephemeral(
     else {
         return Ok(None);
     };
-    let (alias, standing) = contacts::alias_and_standing(tx.db()?, &member.account).await?;
-    let allowed = privacy::find(tx.db()?, Some(&row.conversation())).await?;
+    let (alias, standing) = contacts::alias_and_standing(tx.db()?, &member.account)?;
+    let allowed = privacy::find(tx.db()?, Some(&row.conversation()))?;
     if standing == Relationship::Blocked || !allowed.typing || member.account == context.owner.account.id() {
         return Ok(None);
     }
-    let contact = contacts::by_account(tx.db()?, &member.account).await?;
+    let contact = contacts::by_account(tx.db()?, &member.account)?;
     if contact.is_some_and(|contact| !authorship::is_current(&contact.account, &member)) {
         return Ok(None);
     }
-    let room_name = profiles::find(tx.db()?, &row.chat).await?.map(|info| info.name);
+    let room_name = profiles::find(tx.db()?, &row.chat)?.map(|info| info.name);
     let for_ms = if typing { TYPING_MS } else { 0 };
     Ok(Some(TypingUpdate { room: row.chat, room_name, alias, account: member.account, typing, for_ms }))
 }

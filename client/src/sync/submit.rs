@@ -87,11 +87,11 @@ impl Submitter {
 
     async fn settle(&self, context: &Context, emitter: &Emitter, through: Number) -> Result<(), ClientError> {
         let mut tx = context.vault.begin().await?;
-        let going = expiry::start_sent(tx.db()?, through, clock::now()).await?;
+        let going = expiry::start_sent(tx.db()?, through, clock::now())?;
         if context.owner.account.now().devices().len() > 1 {
-            sent_ciphertexts::accept(tx.db()?, through, clock::now()).await?;
+            sent_ciphertexts::accept(tx.db()?, through, clock::now())?;
         }
-        let accepted = outbox::accept(tx.db()?, through).await?;
+        let accepted = outbox::accept(tx.db()?, through)?;
         tx.commit().await?;
         if going {
             context.signals.timers.notify_one();
@@ -160,7 +160,7 @@ impl Submitter {
             if batch == 0 {
                 return Ok(());
             }
-            let mut items = outbox::behind(context.vault.read().await?.db()?, self.sent, batch).await?;
+            let mut items = outbox::behind(context.vault.read().await?.db()?, self.sent, batch)?;
             if items.is_empty() {
                 items = seal(context, emitter, batch, context.signals.is_caught_up()).await?;
             }
@@ -205,7 +205,7 @@ impl Submitter {
             return Ok(());
         }
         let mut tx = context.vault.begin().await?;
-        let items = outbox::behind(tx.db()?, self.sent, u32::MAX).await?;
+        let items = outbox::behind(tx.db()?, self.sent, u32::MAX)?;
         let mut events = Vec::new();
         // A relay that was restored from a copy does not know rooms that came since, and soon learns of them from others.
         let stale = matches!(refused.reason, Refusal::StaleEpoch | Refusal::UnknownRoom);
@@ -213,22 +213,22 @@ impl Submitter {
         let first = items.first().filter(|_| stale);
         if let Some(first) = first {
             // Of this one alone: what stands behind it may have been sealed in the epoch that the relay wants.
-            room::set_stale(tx.db()?, &first.room, first.epoch).await?;
+            room::set_stale(tx.db()?, &first.room, first.epoch)?;
             // The decision comes through the mailbox, behind what was said before it, unless it is lost.
-            lost_states::begin(tx.db()?, &first.room, false, clock::now().after(DECISION_WAIT_MS)).await?;
+            lost_states::begin(tx.db()?, &first.room, false, clock::now().after(DECISION_WAIT_MS))?;
         }
         for item in &items {
             if first.is_some_and(|first| first.room == item.room) {
                 // All of the room, so that they keep their order.
-                outbox::requeue_for_encryption(tx.db()?, item).await?;
+                outbox::requeue_for_encryption(tx.db()?, item)?;
             } else if !stale && item.number == refused.number {
-                events.extend(fail(&mut tx, item, &refused).await?);
+                events.extend(fail(&mut tx, item, &refused)?);
             } else {
-                move_down(&mut tx, item, next).await?;
+                move_down(&mut tx, item, next)?;
                 next = next.next();
             }
         }
-        owner::set_last_number(tx.db()?, Number(next.0.saturating_sub(1))).await?;
+        owner::set_last_number(tx.db()?, Number(next.0.saturating_sub(1)))?;
         tx.commit().await?;
         if stale {
             context.signals.want_work();
@@ -238,22 +238,22 @@ impl Submitter {
     }
 }
 
-async fn fail(tx: &mut Tx<'_>, item: &Outgoing, refused: &Refused) -> Result<Option<Event>, ClientError> {
+fn fail(tx: &mut Tx<'_>, item: &Outgoing, refused: &Refused) -> Result<Option<Event>, ClientError> {
     let reason = match refused.reason {
         Refusal::NotMember => "you are not in this chat any more".to_owned(),
         reason => format!("the relay refused it ({reason}): {}", refused.detail),
     };
-    outbox::remove(tx.db()?, item.number).await?;
-    message::set_failed(tx.db()?, item.local, refused.reason.name(), &reason).await?;
-    message::set_number(tx.db()?, item.local, None).await?;
-    let shown = outbox::is_shown(tx.db()?, item.local).await?;
+    outbox::remove(tx.db()?, item.number)?;
+    message::set_failed(tx.db()?, item.local, refused.reason.name(), &reason)?;
+    message::set_number(tx.db()?, item.local, None)?;
+    let shown = outbox::is_shown(tx.db()?, item.local)?;
     Ok(shown.then(|| Event::Failed { local: item.local, code: refused.reason.name().to_owned(), reason }))
 }
 
-async fn move_down(tx: &mut Tx<'_>, item: &Outgoing, to: Number) -> Result<(), ClientError> {
+fn move_down(tx: &mut Tx<'_>, item: &Outgoing, to: Number) -> Result<(), ClientError> {
     if item.number != to {
-        outbox::renumber(tx.db()?, item.number, to).await?;
-        message::set_number(tx.db()?, item.local, Some(to)).await?;
+        outbox::renumber(tx.db()?, item.number, to)?;
+        message::set_number(tx.db()?, item.local, Some(to))?;
     }
     Ok(())
 }
@@ -266,18 +266,18 @@ async fn close_up_after_restore(
     accepted: Number,
 ) -> Result<(), ClientError> {
     let mut tx = ClientTx::begin(context).await?;
-    let last = owner::positions(tx.vault.db()?).await?.last_number;
-    let items = outbox::behind(tx.vault.db()?, accepted, u32::MAX).await?;
+    let last = owner::positions(tx.vault.db()?)?.last_number;
+    let items = outbox::behind(tx.vault.db()?, accepted, u32::MAX)?;
     let first = items.first().map_or(last.next(), |item| item.number);
     let lost = first.0.saturating_sub(accepted.next().0);
     if lost > 0 {
         let mut next = accepted.next();
         for item in &items {
-            move_down(&mut tx.vault, item, next).await?;
+            move_down(&mut tx.vault, item, next)?;
             next = next.next();
         }
-        owner::set_last_number(tx.vault.db()?, Number(next.0 - 1)).await?;
-        lost_messages::after_restore(&mut tx, &context.owner.alias.domain).await?;
+        owner::set_last_number(tx.vault.db()?, Number(next.0 - 1))?;
+        lost_messages::after_restore(&mut tx, &context.owner.alias.domain)?;
     }
     tx.commit().await?;
     if lost > 0 {
@@ -301,15 +301,15 @@ pub(super) async fn seal(
 ) -> Result<Vec<Outgoing>, ClientError> {
     keep_notes(context, emitter).await?;
 
-    if outbox::sealable(context.vault.read().await?.db()?, 1, is_caught_up).await?.is_empty() {
+    if outbox::sealable(context.vault.read().await?.db()?, 1, is_caught_up)?.is_empty() {
         return Ok(Vec::new());
     }
     let mut tx = context.vault.begin().await?;
     let mut events = Vec::new();
     let mut sealed = Vec::new();
-    let mut last = owner::positions(tx.db()?).await?.last_number;
-    for item in outbox::sealable(tx.db()?, limit, is_caught_up).await? {
-        let attempt = match seal_one(&mut tx, context, &item, last.next()).await {
+    let mut last = owner::positions(tx.db()?)?.last_number;
+    for item in outbox::sealable(tx.db()?, limit, is_caught_up)? {
+        let attempt = match seal_one(&mut tx, context, &item, last.next()) {
             // What is kept of its room cannot be read.
             Err(ClientError::Room { doing, why }) => {
                 drop(tx);
@@ -328,10 +328,10 @@ pub(super) async fn seal(
                 }
                 sealed.push(outgoing);
             }
-            Err(error) => events.extend(give_up(&mut tx, &item, &error).await?),
+            Err(error) => events.extend(give_up(&mut tx, &item, &error)?),
         }
     }
-    owner::set_last_number(tx.db()?, last).await?;
+    owner::set_last_number(tx.db()?, last)?;
     tx.commit().await?;
     emitter.emit_all(events).await;
     Ok(sealed)
@@ -341,7 +341,7 @@ pub(super) async fn seal(
 async fn keep_notes(context: &Context, emitter: &Emitter) -> Result<(), ClientError> {
     if has_notes_to_keep(context).await? {
         let mut tx = ClientTx::begin(context).await?;
-        keep_if_alone(&mut tx).await?;
+        keep_if_alone(&mut tx)?;
         emitter.emit_all(tx.commit().await?.0).await;
     }
     Ok(())
@@ -350,11 +350,11 @@ async fn keep_notes(context: &Context, emitter: &Emitter) -> Result<(), ClientEr
 async fn has_notes_to_keep(context: &Context) -> Result<bool, ClientError> {
     let account = context.owner.account.now();
     Ok(account.devices().len() < 2
-        && !outbox::waiting_notes(context.vault.read().await?.db()?, &account.id()).await?.is_empty())
+        && !outbox::waiting_notes(context.vault.read().await?.db()?, &account.id())?.is_empty())
 }
 
 /// Seals one message; the inner error is the room's, and concerns this message alone.
-async fn seal_one(
+fn seal_one(
     tx: &mut Tx<'_>,
     context: &Context,
     item: &PendingMessage,
@@ -370,7 +370,7 @@ async fn seal_one(
         Some(content) => (content.clone(), None),
         None => {
             let sent = context.signals.correct_time(item.sent);
-            let at = order::written(tx.db()?, item.local, sent).await?;
+            let at = order::written(tx.db()?, item.local, sent)?;
             let content = item
                 .body
                 .to_content(at)
@@ -380,7 +380,7 @@ async fn seal_one(
     };
     let id_room = if item.is_note { item.stored_in } else { item.room };
     let epoch = tx.room(&item.room)?.0.epoch();
-    let content = counts::stamp(tx.db()?, &context.owner, item, (id_room, epoch), content).await?;
+    let content = counts::stamp(tx.db()?, &context.owner, item, (id_room, epoch), content)?;
     let id = message_id(&own, &id_room, &content);
     let (room, keys) = tx.room(&item.room)?;
     let body = match room.seal(keys, &content) {
@@ -397,21 +397,21 @@ async fn seal_one(
         content: &content,
         number,
     };
-    message::set_sealed(tx.db()?, &sealed).await?;
+    message::set_sealed(tx.db()?, &sealed)?;
     if let Some(at) = at {
         // Where it stands for everybody.
-        order::put(tx.db()?, item.local, at, Some(&id)).await?;
+        order::put(tx.db()?, item.local, at, Some(&id))?;
     }
-    sent_ciphertexts::put(tx.db()?, &outgoing, clock::now()).await?;
-    outbox::push(tx.db()?, &outgoing).await?;
-    outbox::forget_intent(tx.db()?, item.local).await?;
+    sent_ciphertexts::put(tx.db()?, &outgoing, clock::now())?;
+    outbox::push(tx.db()?, &outgoing)?;
+    outbox::forget_intent(tx.db()?, item.local)?;
     Ok(Ok(outgoing))
 }
 
-async fn give_up(tx: &mut Tx<'_>, item: &PendingMessage, error: &str) -> Result<Option<Event>, ClientError> {
+fn give_up(tx: &mut Tx<'_>, item: &PendingMessage, error: &str) -> Result<Option<Event>, ClientError> {
     let reason = format!("it could not be sealed: {error}");
-    outbox::forget_intent(tx.db()?, item.local).await?;
-    message::set_failed(tx.db()?, item.local, "not-sealed", &reason).await?;
+    outbox::forget_intent(tx.db()?, item.local)?;
+    message::set_failed(tx.db()?, item.local, "not-sealed", &reason)?;
     Ok(item.shown.then(|| Event::Failed { local: item.local, code: "not-sealed".to_owned(), reason }))
 }
 
@@ -421,5 +421,5 @@ pub(crate) async fn nothing_to_send(context: &Context) -> Result<bool, ClientErr
         return Ok(false);
     }
     let mut reader = context.vault.read().await?;
-    Ok(outbox::count(reader.db()?).await? == 0 && outbox::sealable(reader.db()?, 1, true).await?.is_empty())
+    Ok(outbox::count(reader.db()?)? == 0 && outbox::sealable(reader.db()?, 1, true)?.is_empty())
 }

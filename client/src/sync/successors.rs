@@ -44,14 +44,14 @@ pub(super) async fn admit(
 ) -> Result<Admission, ClientError> {
     leavers::check_offer(context, request).await?;
     let mut tx = ClientTx::begin(context).await?;
-    let mut verdict = offers::judge(&mut tx, request, &BTreeSet::new()).await?;
+    let mut verdict = offers::judge(&mut tx, request, &BTreeSet::new())?;
     if let Verdict::Ask(_, doubted) = &verdict
         && !doubted.is_empty()
     {
         tx.commit().await?;
         let absent = absent(context, doubted).await;
         tx = ClientTx::begin(context).await?;
-        verdict = offers::judge(&mut tx, request, &absent).await?;
+        verdict = offers::judge(&mut tx, request, &absent)?;
     }
     if let Verdict::ByLeaver(_, relay) = &verdict {
         tx.commit().await?;
@@ -61,103 +61,95 @@ pub(super) async fn admit(
             leavers::refresh(context, &request.account, relay).await?;
         }
         tx = ClientTx::begin(context).await?;
-        verdict = match offers::judge(&mut tx, request, &BTreeSet::new()).await? {
+        verdict = match offers::judge(&mut tx, request, &BTreeSet::new())? {
             // The suspension may have ended long ago, and people must be able to leave a dead relay.
             Verdict::ByLeaver(succession, _) if is_silent => Verdict::Ask(succession, BTreeMap::new()),
             verdict => verdict,
         };
     }
     // The user may have declined it meanwhile.
-    if requests::by_room(tx.vault.db()?, &request.room)
-        .await?
-        .is_some_and(|now| now.answer == Answer::Blocked)
-    {
+    if requests::by_room(tx.vault.db()?, &request.room)?.is_some_and(|now| now.answer == Answer::Blocked) {
         tx.commit().await?;
         return Ok(Admission::Wait(None));
     }
     let asks_at = tx.local_time(request.received).after(STEP_DOWN_MS);
     let mut admission = Admission::Wait(None);
     match &verdict {
-        Verdict::Ask(..)
-            if is_too_early(tx.now, asks_at) && offers::has_other_owner(&mut tx, request).await? =>
-        {
+        Verdict::Ask(..) if is_too_early(tx.now, asks_at) && offers::has_other_owner(&mut tx, request)? => {
             admission = Admission::Wait(Some(asks_at));
         }
         Verdict::Follow(succession) => {
-            offers::follow(&mut tx, request, succession).await?;
+            offers::follow(&mut tx, request, succession)?;
             admission = Admission::Join;
         }
         Verdict::Ask(succession, _) => {
-            if requests::set_offered(tx.vault.db()?, &request.room, &succession.hub).await? {
+            if requests::set_offered(tx.vault.db()?, &request.room, &succession.hub)? {
                 let offer = ChatNotice::MoveOffered { account: request.account, hub: succession.hub.clone() };
-                let chat = room::chat_id(tx.vault.db()?, &succession.previous).await?;
+                let chat = room::chat_id(tx.vault.db()?, &succession.previous)?;
                 let detail = format!(
                     "{} invites you to continue a group that has moved: see `room show {:.8}`",
                     request.alias,
                     chat.to_string()
                 );
                 tx.notice("move-offered", detail, Some(chat));
-                room_events::put_notice(&mut tx, &succession.previous, offer).await?;
+                room_events::put_notice(&mut tx, &succession.previous, offer)?;
                 // Whether an owner yields to somebody who has taken the group over is a person's decision.
-                if offers::is_owner_in(&mut tx, request).await? {
-                    moved_members::plan_counter_move(&mut tx, &chat).await?;
+                if offers::is_owner_in(&mut tx, request)? {
+                    moved_members::plan_counter_move(&mut tx, &chat)?;
                 }
             }
         }
         Verdict::Lost => {
-            let invited = offers::invited(&mut tx, request).await?;
-            left_behind::tell_losers(&mut tx, request, &invited).await?;
-            refused_offers::refuse(&mut tx, &request.room).await?;
+            let invited = offers::invited(&mut tx, request)?;
+            left_behind::tell_losers(&mut tx, request, &invited)?;
+            refused_offers::refuse(&mut tx, &request.room)?;
             if let Some(previous) = &request.continues {
-                let current = room::current_id(tx.vault.db()?, previous).await?;
-                unsettled_moves::check_soon(&mut tx, &current).await?;
+                let current = room::current_id(tx.vault.db()?, previous)?;
+                unsettled_moves::check_soon(&mut tx, &current)?;
             }
             context.signals.want_work();
         }
-        Verdict::Outsiders(_) if offers::lacks_commits(&mut tx, request).await? => {
+        Verdict::Outsiders(_) if offers::lacks_commits(&mut tx, request)? => {
             // The device then lacks the room, and asks its members for an invitation.
-            requests::remove(tx.vault.db()?, &request.room).await?;
-            tx.compare_rooms_soon().await?;
+            requests::remove(tx.vault.db()?, &request.room)?;
+            tx.compare_rooms_soon()?;
             context.signals.want_work();
         }
         Verdict::Outsiders(entered) => {
-            requests::clear_offered(tx.vault.db()?, &request.room).await?;
-            if requests::is_consented(tx.vault.db()?, &request.room).await? {
+            requests::clear_offered(tx.vault.db()?, &request.room)?;
+            if requests::is_consented(tx.vault.db()?, &request.room)? {
                 // With a reason, the group's messages do not wait for the invitation.
-                requests::set_reason(tx.vault.db()?, &request.room, "the inviter is no longer a member")
-                    .await?;
+                requests::set_reason(tx.vault.db()?, &request.room, "the inviter is no longer a member")?;
             }
-            left_behind::tell_outsiders(&mut tx, request, entered).await?;
+            left_behind::tell_outsiders(&mut tx, request, entered)?;
             if tx.work {
                 context.signals.want_work();
             }
         }
         Verdict::ByLeaver(..) => {
-            requests::clear_offered(tx.vault.db()?, &request.room).await?;
+            requests::clear_offered(tx.vault.db()?, &request.room)?;
             // With a reason, the group's messages do not wait for the invitation.
-            requests::set_reason(tx.vault.db()?, &request.room, "the inviter needs an admin to come back")
-                .await?;
+            requests::set_reason(tx.vault.db()?, &request.room, "the inviter needs an admin to come back")?;
             if request.reason.is_none() {
                 context.signals.want_work();
             }
         }
-        Verdict::Later => requests::clear_offered(tx.vault.db()?, &request.room).await?,
+        Verdict::Later => requests::clear_offered(tx.vault.db()?, &request.room)?,
         Verdict::Unrelated | Verdict::Return(_) => {
             // Not even a contact's room is joined without a question: it looks like a group that the user knows, or has left.
-            let is_blocked = contacts::alias_and_standing(tx.vault.db()?, &request.account).await?.1
-                == Relationship::Blocked;
+            let is_blocked =
+                contacts::alias_and_standing(tx.vault.db()?, &request.account)?.1 == Relationship::Blocked;
             requests::set_continues(
                 tx.vault.db()?,
                 &request.room,
                 None,
                 if is_blocked { Answer::Blocked } else { Answer::Asking },
-            )
-            .await?;
-            let is_accepted = welcome::accept_if_admitted(&mut tx, &request.room).await?;
+            )?;
+            let is_accepted = welcome::accept_if_admitted(&mut tx, &request.room)?;
             if let Verdict::Return(succession) = &verdict {
-                successors::put(tx.vault.db()?, &request.room, succession, None).await?;
+                successors::put(tx.vault.db()?, &request.room, succession, None)?;
                 if !is_accepted {
-                    leaving::answer_invitation(&mut tx, &succession.previous, request).await?;
+                    leaving::answer_invitation(&mut tx, &succession.previous, request)?;
                 }
             }
             context.signals.want_work();
@@ -172,11 +164,11 @@ pub(super) async fn admit(
 
 /// Counts the seconds of an attempt to judge an invitation, until the [`postponed`] messages stop waiting for it.
 pub(super) async fn count_seconds(context: &Context, room: &RoomId) -> Result<(), ClientError> {
-    let tried = requests::seconds_tried(context.vault.read().await?.db()?, room).await?;
+    let tried = requests::seconds_tried(context.vault.read().await?.db()?, room)?;
     for second in tried + 1..=postponed::MAX_SECONDS_TRIED {
         time::sleep(Duration::from_secs(1)).await;
         let mut tx = context.vault.begin().await?;
-        requests::add_second_tried(tx.db()?, room).await?;
+        requests::add_second_tried(tx.db()?, room)?;
         tx.commit().await?;
         if second == postponed::MAX_SECONDS_TRIED {
             context.signals.want_work();
@@ -187,7 +179,7 @@ pub(super) async fn count_seconds(context: &Context, room: &RoomId) -> Result<()
 
 /// Emits a notice for each group in which messages still wait when a short sync ends.
 pub(super) async fn tell_postponed(context: &Context, emitter: &Emitter) -> Result<(), ClientError> {
-    let chats = postponed::chats(context.vault.read().await?.db()?).await?;
+    let chats = postponed::chats(context.vault.read().await?.db()?)?;
     for chat in chats {
         let detail = format!(
             "new messages in the group {:.8} wait until this device has checked the group's move: `posthouse listen` finishes that",

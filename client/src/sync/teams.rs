@@ -52,14 +52,14 @@ impl TeamWatch {
         emitter: &Emitter,
     ) -> Result<Option<Millis>, ClientError> {
         self.check(context, emitter).await?;
-        let rooms = members::rooms_of_gone_owners(context.vault.read().await?.db()?).await?;
+        let rooms = members::rooms_of_gone_owners(context.vault.read().await?.db()?)?;
         if !rooms.is_empty() && context.signals.is_caught_up() {
             let mut tx = ClientTx::begin(context).await?;
             for id in rooms {
-                if let Some(room) = room::by_id(tx.vault.db()?, &id).await?
-                    && desync::check(&mut tx, &id).await?
+                if let Some(room) = room::by_id(tx.vault.db()?, &id)?
+                    && desync::check(&mut tx, &id)?
                 {
-                    gone_owners::remove(&mut tx, &room, &self.lists).await?;
+                    gone_owners::remove(&mut tx, &room, &self.lists)?;
                 }
             }
             let (events, work) = tx.commit().await?;
@@ -83,7 +83,7 @@ impl TeamWatch {
             return Ok(());
         }
         let mut reader = context.vault.read().await?;
-        let now = (teams::following(reader.db()?).await?, requests::to_successors(reader.db()?).await?.len());
+        let now = (teams::following(reader.db()?)?, requests::to_successors(reader.db()?)?.len());
         drop(reader);
         if now == self.seen && self.due() != Some(Duration::ZERO) {
             return Ok(());
@@ -104,12 +104,11 @@ impl TeamWatch {
 
         let (mut tx, mut intervals) = (ClientTx::begin(context).await?, Vec::new());
         for (room, _) in &self.seen.0 {
-            let Some(room) = room::current(tx.vault.db()?, room).await?.filter(RoomRow::is_in_use) else {
+            let Some(room) = room::current(tx.vault.db()?, room)?.filter(RoomRow::is_in_use) else {
                 continue;
             };
-            team_changes::reconcile(&mut tx, &room, &self.lists).await?;
-            let role = contexts::newest(tx.vault.db()?, &room.room)
-                .await?
+            team_changes::reconcile(&mut tx, &room, &self.lists)?;
+            let role = contexts::newest(tx.vault.db()?, &room.room)?
                 .map(|agreed| agreed.role(&context.owner.account.id()));
             intervals.push(if role >= Some(Role::Admin) { ADMIN_INTERVAL } else { MEMBER_INTERVAL });
         }
@@ -135,7 +134,7 @@ enum Fetched {
 
 /// Fetches and stores the list of a team.
 async fn fetch(context: &Context, team: TeamKey) -> Result<Fetched, VaultError> {
-    let before = teams::known(context.vault.read().await?.db()?, &team).await?;
+    let before = teams::known(context.vault.read().await?.db()?, &team)?;
     let outdated = |problem: String| KnownTeam { problem: Some(problem), ..before.clone() };
     let known = match timeout(TIMEOUT, directory::team(context, &team, before.list.clone())).await {
         Ok(Ok(list)) => KnownTeam {
@@ -150,7 +149,7 @@ async fn fetch(context: &Context, team: TeamKey) -> Result<Fetched, VaultError> 
     };
     if known != before {
         let mut tx = context.vault.begin().await?;
-        teams::put_known(tx.db()?, &team, &known).await?;
+        teams::put_known(tx.db()?, &team, &known)?;
         tx.commit().await?;
     }
     Ok(match (known.problem.as_deref(), known.list.and_then(|list| list.members)) {

@@ -40,13 +40,13 @@ pub(super) async fn timed_out(
 
 /// Returns whether a large picture is to be uploaded, or a file to be deleted on the relay.
 pub(super) async fn has_small_work(context: &Context) -> Result<bool, ClientError> {
-    let released = uploads::released(context.vault.read().await?.db()?).await?;
+    let released = uploads::released(context.vault.read().await?.db()?)?;
     Ok(!released.is_empty() || is_picture_due(context).await?)
 }
 
 /// Emits a notice if a file still waits to be uploaded.
 pub(super) async fn tell_waiting(context: &Context, emitter: &Emitter) -> Result<(), ClientError> {
-    let waiting = uploads::all(context.vault.read().await?.db()?, clock::now()).await?;
+    let waiting = uploads::all(context.vault.read().await?.db()?, clock::now())?;
     let unsent = waiting.iter().filter(|upload| !upload.requested).map(|upload| upload.local).max();
     let detail = match unsent {
         Some(local) => {
@@ -64,6 +64,6 @@ pub(super) async fn tell_waiting(context: &Context, emitter: &Emitter) -> Result
 }
 
 async fn is_picture_due(context: &Context) -> Result<bool, ClientError> {
-    let due = large_pictures::next_due(context.vault.read().await?.db()?).await?;
+    let due = large_pictures::next_due(context.vault.read().await?.db()?)?;
     Ok(due.is_some_and(|due| due.0 <= clock::now().0))
 }

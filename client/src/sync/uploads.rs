@@ -75,10 +75,10 @@ async fn upload_all(context: &Context, emitter: &Emitter, size: Size) -> Result<
         let changed = context.signals.files.notified();
         tokio::pin!(changed);
         changed.as_mut().enable();
-        let waiting = uploads::all(context.vault.read().await?.db()?, clock::now()).await?;
+        let waiting = uploads::all(context.vault.read().await?.db()?, clock::now())?;
         let mut failed = false;
         for file in waiting.iter().filter(|file| Size::of(file) == size) {
-            if !uploads::is_waiting(context.vault.read().await?.db()?, file).await? {
+            if !uploads::is_waiting(context.vault.read().await?.db()?, file)? {
                 continue;
             }
             if file.requested {
@@ -89,13 +89,13 @@ async fn upload_all(context: &Context, emitter: &Emitter, size: Size) -> Result<
                 Ok(()) => backoff.reset(),
                 Err(error @ ClientError::Vault(_)) => return Err(error),
                 // The message was deleted meanwhile.
-                Err(_) if !uploads::is_waiting(context.vault.read().await?.db()?, file).await? => {}
+                Err(_) if !uploads::is_waiting(context.vault.read().await?.db()?, file)? => {}
                 Err(error) if error.is_temporary() => {
                     tracing::info!(%error, "a file was not uploaded; trying again");
                     let mut tx = context.vault.begin().await?;
                     let reason = format!("a file waits to be uploaded: {error}");
-                    if uploads::is_waiting(tx.db()?, file).await? {
-                        message::set_state(tx.db()?, file.local, MessageState::Queued, Some(&reason)).await?;
+                    if uploads::is_waiting(tx.db()?, file)? {
+                        message::set_state(tx.db()?, file.local, MessageState::Queued, Some(&reason))?;
                     }
                     tx.commit().await?;
                     failed = true;
@@ -116,7 +116,7 @@ async fn upload_all(context: &Context, emitter: &Emitter, size: Size) -> Result<
             time::sleep(backoff.next()).await;
             continue;
         }
-        let due = uploads::next_due(context.vault.read().await?.db()?).await?;
+        let due = uploads::next_due(context.vault.read().await?.db()?)?;
         let wait = due.map(|due| Duration::from_millis(due.0.saturating_sub(clock::now().0)));
         let wait = wait.filter(|wait| !wait.is_zero()).map_or(AGAIN_AFTER, |wait| wait.min(AGAIN_AFTER));
         let _ = timeout(wait, changed).await;
@@ -125,7 +125,7 @@ async fn upload_all(context: &Context, emitter: &Emitter, size: Size) -> Result<
 
 /// Deletes encrypted chunks that belong to no file. Only a crash leaves such chunks.
 async fn sweep(context: &Context) -> Result<(), ClientError> {
-    let known: HashSet<_> = blobs::all_chunks(context.vault.read().await?.db()?).await?.into_iter().collect();
+    let known: HashSet<_> = blobs::all_chunks(context.vault.read().await?.db()?)?.into_iter().collect();
     let folder = context.vault.files().clone();
     blocking(move || {
         if let Err(error) = folder.sweep(|chunk| known.contains(chunk)) {
@@ -139,7 +139,7 @@ async fn sweep(context: &Context) -> Result<(), ClientError> {
 /// Tells the relay which files were deleted for everyone.
 async fn release(context: &Context) -> Result<(), ClientError> {
     let Context { vault, relay, owner, .. } = context;
-    let released = uploads::released(vault.read().await?.db()?).await?;
+    let released = uploads::released(vault.read().await?.db()?)?;
     for blob in &released {
         match relay.delete(owner, "delete a file", &format!("/v1/blobs/{blob}")).await {
             Err(error) if error.is_temporary() => return Err(error),
@@ -147,7 +147,7 @@ async fn release(context: &Context) -> Result<(), ClientError> {
             Ok(()) => {}
         }
         let mut tx = vault.begin().await?;
-        uploads::forget_released(tx.db()?, blob).await?;
+        uploads::forget_released(tx.db()?, blob)?;
         tx.commit().await?;
     }
     Ok(())
@@ -171,7 +171,7 @@ async fn upload_again(context: &Context, upload: &Upload) -> Result<bool, Client
         Ok(()) => {}
     }
     let mut tx = context.vault.begin().await?;
-    uploads::forget(tx.db()?, upload).await?;
+    uploads::forget(tx.db()?, upload)?;
     tx.commit().await?;
     Ok(false)
 }
@@ -184,12 +184,12 @@ async fn upload(context: &Context, upload: &Upload, probe: &mut FileProbe) -> Re
         Some(store(context, upload).await?)
     };
     let mut tx = context.vault.begin().await?;
-    if !uploads::is_waiting(tx.db()?, upload).await? {
+    if !uploads::is_waiting(tx.db()?, upload)? {
         return Ok(());
     }
-    let complete = uploads::finish(tx.db()?, upload, status.map(|status| status.expires)).await?;
+    let complete = uploads::finish(tx.db()?, upload, status.map(|status| status.expires))?;
     if complete {
-        message::set_state(tx.db()?, upload.local, MessageState::Queued, None).await?;
+        message::set_state(tx.db()?, upload.local, MessageState::Queued, None)?;
     }
     tx.commit().await?;
     context.signals.connection.notify_one();
@@ -211,7 +211,7 @@ async fn keep(
         Err(error) if error.is_temporary() => return Err(error),
         Err(_) => false,
     };
-    let chunks = blobs::find(vault.read().await?.db()?, &file.blob).await?.map(|blob| blob.chunks);
+    let chunks = blobs::find(vault.read().await?.db()?, &file.blob)?.map(|blob| blob.chunks);
     let folder = vault.files().clone();
     let is_here = blocking(move || Ok(chunks.is_some_and(|chunks| folder.has_all(&chunks)))).await?;
     if !(is_here && is_lacking && file.relay == owner.alias.domain) {
@@ -230,7 +230,7 @@ async fn keep(
 async fn store(context: &Context, upload: &Upload) -> Result<BlobStatus, ClientError> {
     let file = &upload.file;
     let (Some(blob), Some(shape)) =
-        (blobs::find(context.vault.read().await?.db()?, &file.blob).await?, BlobShape::of_file(file.size))
+        (blobs::find(context.vault.read().await?.db()?, &file.blob)?, BlobShape::of_file(file.size))
     else {
         return Err(lost());
     };
@@ -262,7 +262,7 @@ async fn send_chunks(
 ) -> Result<(), ClientError> {
     let mut transfers = AtOnce::default();
     for chunk in missing.iter().filter_map(|at| blob.chunks.get(*at as usize)) {
-        if !uploads::is_waiting(context.vault.read().await?.db()?, upload).await? {
+        if !uploads::is_waiting(context.vault.read().await?.db()?, upload)? {
             return Err(lost());
         }
         transfers.start(Box::pin(send_chunk(context, &blob.blob, *chunk, progress))).await?;
@@ -338,9 +338,9 @@ async fn give_up(
 ) -> Result<(), ClientError> {
     let (code, reason) = (error.code().to_owned(), error.to_string());
     let mut tx = context.vault.begin().await?;
-    uploads::give_up(tx.db()?, local).await?;
-    outbox::forget_intent(tx.db()?, local).await?;
-    message::set_failed(tx.db()?, local, &code, &reason).await?;
+    uploads::give_up(tx.db()?, local)?;
+    outbox::forget_intent(tx.db()?, local)?;
+    message::set_failed(tx.db()?, local, &code, &reason)?;
     tx.commit().await?;
     emitter.emit(Event::Failed { local, code, reason }).await;
     Ok(())
@@ -348,6 +348,6 @@ async fn give_up(
 
 /// Returns whether no file waits to be uploaded, or to be deleted on the relay.
 pub(super) async fn is_done(context: &Context) -> Result<bool, ClientError> {
-    let any: Result<bool, VaultError> = uploads::any(context.vault.read().await?.db()?, clock::now()).await;
+    let any: Result<bool, VaultError> = uploads::any(context.vault.read().await?.db()?, clock::now());
     Ok(!any?)
 }

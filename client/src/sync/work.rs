@@ -178,7 +178,7 @@ impl Worker<'_> {
             }
         }
         // Before key packages are made, whose secrets the move would delete.
-        if own_move::find(context.vault.read().await?.db()?, MoveStage::ToFollow).await?.is_some() {
+        if own_move::find(context.vault.read().await?.db()?, MoveStage::ToFollow)?.is_some() {
             return self.repair().await.map(|_| retry);
         }
         if !self.stocked {
@@ -233,10 +233,10 @@ impl Worker<'_> {
         // A job of this pass may have named the very millisecond in which the pass began.
         self.dues.retain(|_, due| *due >= began);
         let mut reader = context.vault.read().await?;
-        let mut times = vec![roster_checks::due(reader.db()?).await?];
-        times.extend(roster_checks::suspects(reader.db()?).await?.iter().map(|suspect| suspect.due));
-        times.extend(former_homes::untold(reader.db()?).await?.iter().map(|home| home.due));
-        times.extend(displaced_chats::all(reader.db()?).await?.iter().map(|entry| entry.due));
+        let mut times = vec![roster_checks::due(reader.db()?)?];
+        times.extend(roster_checks::suspects(reader.db()?)?.iter().map(|suspect| suspect.due));
+        times.extend(former_homes::untold(reader.db()?)?.iter().map(|home| home.due));
+        times.extend(displaced_chats::all(reader.db()?)?.iter().map(|entry| entry.due));
         drop(reader);
         let next =
             times.into_iter().filter(|due| *due > began).chain(self.dues.values().copied()).chain(gaps).min();
@@ -258,29 +258,29 @@ impl Worker<'_> {
         let context = self.context;
         let mut reader = context.vault.read().await?;
         let db = reader.db()?;
-        if context.signals.is_caught_up() && own_move::find(db, MoveStage::ToFollow).await?.is_some() {
+        if context.signals.is_caught_up() && own_move::find(db, MoveStage::ToFollow)?.is_some() {
             context.signals.moved.notify_one();
             drop(reader);
             return std::future::pending().await;
         }
         // The mailbox may still contain what seems to be lost.
         let is_caught_up = context.signals.is_caught_up();
-        let gaps = missing::unasked(db).await?.into_iter().map(|(_, due)| due).min();
-        let arrivals = expected_arrivals::rooms(db).await?.into_iter().map(|(_, due)| due).min();
+        let gaps = missing::unasked(db)?.into_iter().map(|(_, due)| due).min();
+        let arrivals = expected_arrivals::rooms(db)?.into_iter().map(|(_, due)| due).min();
         let next = gaps.into_iter().chain(arrivals).min().filter(|_| is_caught_up);
         let has_due = is_caught_up
             && (next.is_some_and(|next| next <= clock::now())
-                || !sent_counts::wanted_markers(db).await?.is_empty());
-        if !has_due && !account_news::has_any(db).await? && !postponed::has_due(db).await? {
+                || !sent_counts::wanted_markers(db)?.is_empty());
+        if !has_due && !account_news::has_any(db)? && !postponed::has_due(db)? {
             return Ok(next);
         }
         drop(reader);
         let mut tx = ClientTx::begin(context).await?;
-        account_changes::follow_news(&mut tx).await?;
-        content::resume(&mut tx).await?;
+        account_changes::follow_news(&mut tx)?;
+        content::resume(&mut tx)?;
         if has_due {
-            lost_messages::send_due(&mut tx).await?;
-            membership::arrivals::show_overdue(&mut tx).await?;
+            lost_messages::send_due(&mut tx)?;
+            membership::arrivals::show_overdue(&mut tx)?;
         }
         let (events, work) = tx.commit().await?;
         if work {

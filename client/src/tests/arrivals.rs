@@ -19,13 +19,13 @@ async fn nobody_is_missed_while_the_items_of_a_successor_wait_for_a_comparison()
     for (hours, is_suspect) in [(1, true), (2, false)] {
         let mut tx = ClientTx::begin(alice.context()).await.expect("the vault");
         let db = tx.vault.db().expect("the vault");
-        let current = room::current_id(db, &room).await.expect("the vault");
-        roster_checks::end_suspicion(db, &current).await.expect("stored");
+        let current = room::current_id(db, &room).expect("the vault");
+        roster_checks::end_suspicion(db, &current).expect("stored");
         if is_suspect {
-            roster_checks::suspect(db, Some(&current), clock::now()).await.expect("stored");
+            roster_checks::suspect(db, Some(&current), clock::now()).expect("stored");
         }
         tx.now = tx.now.after(hours * 3_600_000);
-        arrivals::show_overdue(&mut tx).await.expect("checked");
+        arrivals::show_overdue(&mut tx).expect("checked");
         assert_eq!(tx.commit().await.expect("the vault").0.len(), usize::from(!is_suspect));
     }
 }
@@ -38,13 +38,13 @@ async fn members_who_were_seen_invited_are_missed_without_waiting_for_any_leaf_r
     hub.settle(&[&alice]).await;
     let mut tx = ClientTx::begin(alice.context()).await.expect("the vault");
     let (db, bob) = (tx.vault.db().expect("the vault"), bob.context().owner.account.id());
-    let (current, later) = (room::current_id(db, &room).await.expect("the vault"), tx.now.after(3_600_000));
-    expected_arrivals::remove(db, &current, &bob).await.expect("removed");
-    expected_arrivals::put(db, &current, &bob, later).await.expect("stored");
+    let (current, later) = (room::current_id(db, &room).expect("the vault"), tx.now.after(3_600_000));
+    expected_arrivals::remove(db, &current, &bob).expect("removed");
+    expected_arrivals::put(db, &current, &bob, later).expect("stored");
 
     tx.now = tx.now.after(4 * 60_000);
-    arrivals::show_overdue(&mut tx).await.expect("checked");
-    let expected = expected_arrivals::rooms(tx.vault.db().expect("the vault")).await.expect("the vault");
+    arrivals::show_overdue(&mut tx).expect("checked");
+    let expected = expected_arrivals::rooms(tx.vault.db().expect("the vault")).expect("the vault");
     assert_eq!(expected, [(current, later)]);
     assert_eq!(tx.commit().await.expect("the vault").0.len(), 1);
 }
@@ -57,13 +57,13 @@ async fn nobody_is_missed_in_a_group_that_has_never_moved() {
     let awaited =
         AwaitedMember { account: erin.context().owner.account.id(), home: erin.alias().domain.clone(), room };
     let mut tx = carol.context().vault.begin().await.expect("the vault");
-    awaited_members::put(tx.db().expect("the vault"), &room, &awaited).await.expect("stored");
+    awaited_members::put(tx.db().expect("the vault"), &room, &awaited).expect("stored");
     tx.commit().await.expect("the vault");
     change(&alice, &room, RoomChange::Add { alias: erin.alias().clone() }).await;
     hub.settle(&[&alice, &carol]).await;
 
     let mut reader = carol.context().vault.read().await.expect("the vault");
     let db = reader.db().expect("the vault");
-    assert_eq!(awaited_members::all(db, &room).await.expect("the vault"), []);
-    assert_eq!(expected_arrivals::rooms(db).await.expect("the vault"), []);
+    assert_eq!(awaited_members::all(db, &room).expect("the vault"), []);
+    assert_eq!(expected_arrivals::rooms(db).expect("the vault"), []);
 }

@@ -13,7 +13,7 @@ use crate::model::message::MessageState;
 use crate::model::message::Page;
 use crate::model::room_summary::RoomState;
 use crate::profile::{Profile, Unlock};
-use crate::vault::db::sql;
+use crate::vault::db::sql::{Sql as _, first};
 use crate::vault::db::tables::{BACKUP_TABLES, EXCLUDED_TABLES};
 use crate::{Category, Client, ClientError, Search};
 
@@ -246,7 +246,7 @@ async fn a_backup_is_private_and_replaces_only_its_like() {
 async fn a_vault_without_a_backup_key_learns_it_from_the_words() {
     let kept = Kept::new().await;
     let mut tx = kept.bob.context().vault.begin().await.expect("a transaction");
-    sql::query("DELETE FROM backup_key").execute(tx.db().expect("db")).await.expect("forgotten");
+    tx.db().expect("db").run("DELETE FROM backup_key", &[]).expect("forgotten");
     tx.commit().await.expect("durable");
     let fault = kept.bob.client.create_backup(&kept.file).await.expect_err("no key");
     assert_eq!(fault.code(), "no-backup-key");
@@ -262,13 +262,16 @@ async fn every_table_is_either_backed_up_or_excluded() {
     let world = World::new();
     let alice = world.person("alice").await;
     let mut reader = alice.context().vault.read().await.expect("a turn");
-    let tables: Vec<String> = sql::query_scalar(
-        "SELECT name FROM sqlite_schema WHERE type = 'table' AND name NOT LIKE 'message_text%'
-             AND name NOT LIKE 'sqlite_%' AND name NOT LIKE '\\_sqlx\\_%' ESCAPE '\\'",
-    )
-    .fetch_all(reader.db().expect("db"))
-    .await
-    .expect("the tables");
+    let tables: Vec<String> = reader
+        .db()
+        .expect("db")
+        .all(
+            "SELECT name FROM sqlite_schema WHERE type = 'table' AND name NOT LIKE 'message_text%'
+         AND name NOT LIKE 'sqlite_%' AND name NOT LIKE '\\_sqlx\\_%' ESCAPE '\\'",
+            &[],
+            first,
+        )
+        .expect("the tables");
     for table in &tables {
         let kept = BACKUP_TABLES.iter().any(|kept| kept.name == table);
         assert!(

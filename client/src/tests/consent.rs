@@ -84,7 +84,7 @@ async fn messages_of_a_blocked_person_are_not_shown() {
     let more = alice.seals(8).await;
     bob.gets(&[world.message(&more[0])]).await;
     let mut tx = bob.context().vault.begin().await.expect("a transaction");
-    let load = crate::vault::messages::deferred::load(tx.db().expect("db"), &room).await.expect("counted");
+    let load = crate::vault::messages::deferred::load(tx.db().expect("db"), &room).expect("counted");
     tx.commit().await.expect("durable");
     assert_eq!(load.items, 0);
     let nothing = bob.client.history(&Conversation::With(alice.alias().clone()), Page::default()).await;

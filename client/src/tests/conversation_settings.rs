@@ -13,17 +13,14 @@ use crate::model::message::Conversation;
 use crate::model::message::Page;
 use crate::vault::account::records;
 use crate::vault::account::records::Record;
-use crate::vault::db::sql;
+use crate::vault::db::sql::Sql as _;
 use crate::vault::rooms::profiles::{self, RoomProfileRow};
 use crate::{ContactStatus, ConversationFlag, Label, ProfileChange};
 
 /// Lets all started timers expire.
 async fn time_passes(person: &Person) {
     let mut tx = person.context().vault.begin().await.expect("a transaction");
-    sql::query("UPDATE messages SET expires = 1 WHERE expires > 1")
-        .execute(tx.db().expect("db"))
-        .await
-        .expect("written");
+    tx.db().expect("db").run("UPDATE messages SET expires = 1 WHERE expires > 1", &[]).expect("written");
     tx.commit().await.expect("durable");
 }
 
@@ -173,7 +170,7 @@ async fn the_other_person_does_not_name_a_direct_chat() {
     let row =
         RoomProfileRow { version: 1, id, name: "The boss".into(), description: String::new(), picture: None };
     let mut tx = bob.context().vault.begin().await.expect("a transaction");
-    profiles::put(tx.db().expect("db"), &room, &row).await.expect("written");
+    profiles::put(tx.db().expect("db"), &room, &row).expect("written");
     tx.commit().await.expect("durable");
     assert_eq!(bob.client.rooms().await.expect("rooms")[0].name, None);
 }
@@ -219,11 +216,11 @@ async fn records_merge_to_the_same_whatever_their_order() {
             heard.shuffle(rng);
             let mut tx = alice.context().vault.begin().await.expect("a transaction");
             for record in heard.iter().chain(&heard[..3]) {
-                records::merge(tx.db().expect("db"), record).await.expect("merged");
+                records::merge(tx.db().expect("db"), record).expect("merged");
             }
             let mut stands = Vec::new();
             for name in ["name/0", "name/1", "name/2"] {
-                stands.push(records::find(tx.db().expect("db"), name).await.expect("read"));
+                stands.push(records::find(tx.db().expect("db"), name).expect("read"));
             }
             assert_eq!(*expected.get_or_insert(stands.clone()), stands, "seed {seed}");
         }

@@ -15,7 +15,7 @@ use crate::vault::account::records::Record;
 async fn hears(person: &Person, told: &[Record]) {
     let mut tx = ClientTx::begin(person.context()).await.expect("a transaction");
     for record in told {
-        device_room::hear(&mut tx, record).await.expect("heard");
+        device_room::hear(&mut tx, record).expect("heard");
     }
     tx.commit().await.expect("durable");
 }
@@ -23,10 +23,10 @@ async fn hears(person: &Person, told: &[Record]) {
 /// Returns the records that wait to be shared.
 async fn unsynced(person: &Person) -> Vec<Record> {
     let mut tx = person.context().vault.begin().await.expect("a transaction");
-    records::mirror(tx.db().expect("db"), clock::now()).await.expect("mirrored");
-    let unsynced = records::unsynced(tx.db().expect("db"), 1000).await.expect("read");
+    records::mirror(tx.db().expect("db"), clock::now()).expect("mirrored");
+    let unsynced = records::unsynced(tx.db().expect("db"), 1000).expect("read");
     for record in &unsynced {
-        records::set_synced(tx.db().expect("db"), record).await.expect("told");
+        records::set_synced(tx.db().expect("db"), record).expect("told");
     }
     tx.commit().await.expect("durable");
     unsynced

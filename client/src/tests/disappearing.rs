@@ -10,7 +10,7 @@ use crate::model::event::Event;
 use crate::rooms::client_tx::ClientTx;
 use crate::rooms::own_devices::device_room;
 use crate::vault::account::records::{self, Record};
-use crate::vault::db::sql;
+use crate::vault::db::sql::Sql as _;
 use crate::{Conversation, clock};
 
 /// The timer in these tests, milliseconds.
@@ -40,7 +40,7 @@ async fn writes(world: &World, from: &Person, to: &Person, text: &str) -> (Deliv
 async fn hears(person: &Person, name: &str, value: Millis, time: Millis) {
     let record = Record { name: name.to_owned(), time, value: Some(value.0.to_string()) };
     let mut tx = ClientTx::begin(person.context()).await.expect("a transaction");
-    device_room::hear(&mut tx, &record).await.expect("heard");
+    device_room::hear(&mut tx, &record).expect("heard");
     tx.commit().await.expect("durable");
 }
 
@@ -89,7 +89,7 @@ async fn records_of_expiry_do_not_stay_for_ever() {
     delete_old(&bob.context().vault).await.expect("deleted");
     let mut reader = bob.context().vault.read().await.expect("a turn");
     for (name, stays) in [("expiry/01", false), ("expiry/02", true)] {
-        assert_eq!(records::find(reader.db().expect("db"), name).await.expect("read").is_some(), stays);
+        assert_eq!(records::find(reader.db().expect("db"), name).expect("read").is_some(), stays);
     }
 }
 
@@ -120,8 +120,15 @@ async fn a_stored_message_is_reported_even_if_deleting_expired_ones_fails() {
     let (world, alice, bob) = Box::pin(with_timer()).await;
     let (delivery, record) = writes(&world, &alice, &bob, "soon gone").await;
     hears(&bob, &record, clock::now().after(HOUR / 2), ago(HOUR / 2)).await;
-    let damage = sql::query("ALTER TABLE blobs RENAME TO damaged");
-    damage.execute(bob.context().vault.read().await.unwrap().db().unwrap()).await.unwrap();
+    bob.context()
+        .vault
+        .read()
+        .await
+        .unwrap()
+        .db()
+        .unwrap()
+        .run("ALTER TABLE blobs RENAME TO damaged", &[])
+        .unwrap();
     bob.tries_to_get(&[delivery]).await.expect_err("the files of expired messages cannot be deleted");
     assert_eq!(bob.events().iter().filter(|event| matches!(event, Event::Message(_))).count(), 1);
 }

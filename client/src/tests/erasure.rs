@@ -3,12 +3,14 @@
 use std::fs;
 use std::time::Duration;
 
+use rusqlite::params;
+
 use super::message_actions::letters;
 use super::world::Person;
 use crate::history::retention::delete_expired;
 use crate::sync::testing;
 use crate::vault::Vault;
-use crate::vault::db::sql;
+use crate::vault::db::sql::{Sql as _, first};
 use crate::{Profile, Unlock};
 
 /// Counts the messages with a text in a copy of the database without its log.
@@ -20,8 +22,11 @@ async fn count_without_log(person: &Person, text: &str) -> i64 {
     fs::copy(person.profile.database(), copy.database()).expect("copied");
     let vault = Vault::open(&copy, &Unlock::KeyFile(person.key_file.clone())).await.expect("a vault");
     let mut reader = vault.read().await.expect("a turn");
-    let count = sql::query_scalar("SELECT count(*) FROM messages WHERE text = ?").bind(text);
-    count.fetch_one(reader.db().expect("db")).await.expect("counted")
+    reader
+        .db()
+        .expect("db")
+        .one("SELECT count(*) FROM messages WHERE text = ?", params![text], first)
+        .expect("counted")
 }
 
 #[tokio::test]
@@ -29,7 +34,7 @@ async fn a_message_that_has_disappeared_leaves_the_files_within_a_minute() {
     let (_, _, bob) = letters(&["the cellar code"]).await;
     let bob = bob.starts_again().await;
     let mut tx = bob.context().vault.begin().await.expect("a transaction");
-    sql::query("UPDATE messages SET expires = 1").execute(tx.db().expect("db")).await.expect("expired");
+    tx.db().expect("db").run("UPDATE messages SET expires = 1", &[]).expect("expired");
     tx.commit().await.expect("durable");
     assert!(!delete_expired(&bob.context().vault).await.expect("deleted").is_empty());
     assert_eq!(count_without_log(&bob, "the cellar code").await, 1);

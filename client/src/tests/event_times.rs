@@ -11,7 +11,7 @@ use super::message_actions::{carry, history, letters};
 use super::message_order::a_moment_later;
 use super::world::{Person, World};
 use crate::clock;
-use crate::vault::db::sql;
+use crate::vault::db::sql::Sql as _;
 use crate::{Conversation, Message, Page, ProfileChange, RoomChange, RoomEvent};
 
 /// A day, milliseconds.
@@ -152,13 +152,12 @@ async fn a_long_page_has_each_message_once_and_in_its_place() {
     let (_world, alice, bob) = letters(&["first"]).await;
     // More messages than are read at once, which arrived in the reverse order of their times.
     let mut tx = bob.context().vault.begin().await.expect("a transaction");
-    sql::query(
+    tx.db().expect("db").run(
         "WITH RECURSIVE numbers (n) AS (SELECT 1 UNION ALL SELECT n + 1 FROM numbers WHERE n < 300)
          INSERT INTO messages (room, peer, account, outgoing, sent, text, state)
              SELECT room, peer, account, 0, sent + 1000 - n, 'letter ' || n || '.', state FROM numbers, messages",
+        &[],
     )
-    .execute(tx.db().expect("db"))
-    .await
     .expect("written");
     tx.commit().await.expect("durable");
     let mut html = Vec::new();

@@ -11,7 +11,7 @@ use super::hub::Hub;
 use super::world::{Person, World};
 use crate::history::retention::delete_expired;
 use crate::vault::account::own_profile;
-use crate::vault::db::sql;
+use crate::vault::db::sql::{Sql as _, first};
 use crate::vault::delivery::outbox;
 use crate::vault::files::large_pictures::PictureOwner;
 use crate::vault::files::{blobs, large_pictures, uploads};
@@ -39,7 +39,7 @@ async fn sends(person: &Person, to: &Conversation, name: &str, content: &[u8]) -
 
 async fn sql(person: &Person, statement: &'static str) {
     let mut tx = person.context().vault.begin().await.unwrap();
-    sql::query(statement).execute(tx.db().unwrap()).await.unwrap();
+    tx.db().unwrap().run(statement, &[]).unwrap();
     tx.commit().await.unwrap();
 }
 
@@ -242,7 +242,7 @@ async fn a_large_file_displaces_no_small_ones_and_stays_while_it_is_read() {
     let deleted = async |offset, limit| {
         alice.client.read_file(film, 1, offset).await.unwrap();
         let mut tx = alice.context().vault.begin().await.unwrap();
-        let taken = blobs::take_unused(tx.db().unwrap(), limit, Millis(0)).await.unwrap();
+        let taken = blobs::take_unused(tx.db().unwrap(), limit, Millis(0)).unwrap();
         tx.commit().await.unwrap();
         taken.iter().map(|blob| blob.bytes / MIB).collect::<Vec<_>>()
     };
@@ -263,8 +263,8 @@ async fn a_failed_message_stops_its_upload_and_keeps_its_file_for_a_retry() {
     assert_eq!(alice.client.message(failed).await.unwrap().state, MessageState::Failed);
     let vault = &alice.context().vault;
     let mut tx = vault.begin().await.unwrap();
-    assert_eq!(uploads::all(tx.db().unwrap(), Millis(0)).await.unwrap(), []);
-    assert_eq!(blobs::take_unused(tx.db().unwrap(), 0, Millis(0)).await.unwrap(), [], "even without space");
+    assert_eq!(uploads::all(tx.db().unwrap(), Millis(0)).unwrap(), []);
+    assert_eq!(blobs::take_unused(tx.db().unwrap(), 0, Millis(0)).unwrap(), [], "even without space");
     tx.commit().await.unwrap();
 
     let new = alice.client.retry(failed).await.unwrap();
@@ -273,8 +273,8 @@ async fn a_failed_message_stops_its_upload_and_keeps_its_file_for_a_retry() {
     assert_eq!((history.len(), history[0].local, history[0].state), (1, new, MessageState::Queued));
     assert_eq!(*alice.client.read_file(new, 1, 0).await.unwrap(), b"Dear Bob");
     let mut reader = vault.read().await.unwrap();
-    assert_eq!(uploads::all(reader.db().unwrap(), Millis(0)).await.unwrap().len(), 1);
-    assert_eq!(uploads::released(reader.db().unwrap()).await.unwrap(), [], "the relay must keep it");
+    assert_eq!(uploads::all(reader.db().unwrap(), Millis(0)).unwrap().len(), 1);
+    assert_eq!(uploads::released(reader.db().unwrap()).unwrap(), [], "the relay must keep it");
 }
 
 #[tokio::test]
@@ -292,13 +292,13 @@ async fn a_file_is_released_once_for_each_message() {
     let mut tx = alice.context().vault.begin().await.unwrap();
     let db = tx.db().unwrap();
     for _ in 0..2 {
-        uploads::release(db, again).await.unwrap();
+        uploads::release(db, again).unwrap();
     }
-    let count = || sql::query_scalar("SELECT coalesce(sum(messages), 0) FROM shared_files");
-    assert_eq!(count().fetch_one(&mut *db).await.ok(), Some(1_i64));
-    outbox::withdraw(db, again).await.unwrap();
-    uploads::release(db, other).await.unwrap();
-    assert_eq!(uploads::released(db).await.unwrap().len(), 1);
+    let count = db.one("SELECT coalesce(sum(messages), 0) FROM shared_files", &[], first);
+    assert_eq!(count.ok(), Some(1_i64));
+    outbox::withdraw(db, again).unwrap();
+    uploads::release(db, other).unwrap();
+    assert_eq!(uploads::released(db).unwrap().len(), 1);
 }
 
 /// Returns a change to a picture that is too long for a message.
@@ -318,22 +318,22 @@ async fn the_own_large_picture_follows_the_changes_of_an_older_device() {
     let mut tx = alice.context().vault.begin().await.unwrap();
     let db = tx.db().unwrap();
     let room_of_the_same_id = PictureOwner::Room(RoomId::new(*account.as_bytes()));
-    assert!(!large_pictures::replace(db, room_of_the_same_id, None, false).await.unwrap());
+    assert!(!large_pictures::replace(db, room_of_the_same_id, None, false).unwrap());
 
     profile.status = "in the garden".to_owned();
-    own_profile::put(db, &profile, Millis(0)).await.unwrap();
-    assert!(!own_profile::follow_records(db, account).await.unwrap());
-    let kept = large_pictures::due(db, Millis(0)).await.unwrap().unwrap();
+    own_profile::put(db, &profile, Millis(0)).unwrap();
+    assert!(!own_profile::follow_records(db, account).unwrap());
+    let kept = large_pictures::due(db, Millis(0)).unwrap().unwrap();
     assert!(kept.sealed.is_some());
 
     profile.picture = None;
-    own_profile::put(db, &profile, Millis(0)).await.unwrap();
-    assert!(own_profile::follow_records(db, account).await.unwrap());
-    assert_eq!(uploads::released(db).await.unwrap(), [kept.file.blob]);
+    own_profile::put(db, &profile, Millis(0)).unwrap();
+    assert!(own_profile::follow_records(db, account).unwrap());
+    assert_eq!(uploads::released(db).unwrap(), [kept.file.blob]);
     // An upload that was running has made the relay keep it again.
-    uploads::forget_released(db, &kept.file.blob).await.unwrap();
-    assert!(!large_pictures::postpone(db, &kept.file, Millis(1)).await.unwrap());
-    assert_eq!(uploads::released(db).await.unwrap(), [kept.file.blob]);
+    uploads::forget_released(db, &kept.file.blob).unwrap();
+    assert!(!large_pictures::postpone(db, &kept.file, Millis(1)).unwrap());
+    assert_eq!(uploads::released(db).unwrap(), [kept.file.blob]);
 }
 
 #[tokio::test]
@@ -348,7 +348,7 @@ async fn a_member_who_has_left_does_not_keep_the_picture_of_the_group() {
     alice.client.leave(&room).await.unwrap();
     hub.settle(&[&alice, &bob]).await;
     let mut reader = alice.context().vault.read().await.unwrap();
-    assert_eq!(large_pictures::next_due(reader.db().unwrap()).await.unwrap(), None);
+    assert_eq!(large_pictures::next_due(reader.db().unwrap()).unwrap(), None);
 }
 
 #[tokio::test]
@@ -360,7 +360,7 @@ async fn a_large_picture_lasts_as_long_as_its_small_one() {
     hub.settle(&[&alice, &bob]).await;
     let large = async |person: &Person| {
         let mut reader = person.context().vault.read().await.unwrap();
-        let found = large_pictures::find(reader.db().unwrap(), PictureOwner::Room(room)).await.unwrap();
+        let found = large_pictures::find(reader.db().unwrap(), PictureOwner::Room(room)).unwrap();
         found.map(|large| large.file)
     };
     let chosen = large(&alice).await.unwrap();
@@ -369,10 +369,10 @@ async fn a_large_picture_lasts_as_long_as_its_small_one() {
     // Only the device that has chosen it uploads it, and does so again before it expires.
     for (person, is_due) in [(&alice, [false, true]), (&bob, [false, false])] {
         let mut tx = person.context().vault.begin().await.unwrap();
-        large_pictures::postpone(tx.db().unwrap(), &chosen, Millis(100)).await.unwrap();
+        large_pictures::postpone(tx.db().unwrap(), &chosen, Millis(100)).unwrap();
         for (now, is_due) in [99, 100].into_iter().zip(is_due) {
-            assert_eq!(uploads::any(tx.db().unwrap(), Millis(now)).await.unwrap(), is_due);
-            assert_eq!(large_pictures::due(tx.db().unwrap(), Millis(now)).await.unwrap().is_some(), is_due);
+            assert_eq!(uploads::any(tx.db().unwrap(), Millis(now)).unwrap(), is_due);
+            assert_eq!(large_pictures::due(tx.db().unwrap(), Millis(now)).unwrap().is_some(), is_due);
         }
     }
 

@@ -88,13 +88,13 @@ async fn told(reader: &Person, room: &RoomId, of: AccountId) -> Vec<Message> {
 /// Simulates that the account's relay was asked and returned the same chain.
 async fn asked_in_vain(person: &Person, account: &AccountId, room: &RoomId) {
     let mut tx = ClientTx::begin(person.context()).await.expect("a transaction");
-    foreign_devices::ask(tx.vault.db().expect("db")).await.expect("noted");
+    foreign_devices::ask(tx.vault.db().expect("db")).expect("noted");
     assert!(
-        foreign_devices::answered(tx.vault.db().expect("db"), account).await.expect("noted"),
+        foreign_devices::answered(tx.vault.db().expect("db"), account).expect("noted"),
         "nothing was in doubt"
     );
-    let mut row = room::by_id(tx.vault.db().expect("db"), room).await.expect("read").expect("the room");
-    decrypt::drain(&mut tx, &mut row).await.expect("drained");
+    let mut row = room::by_id(tx.vault.db().expect("db"), room).expect("read").expect("the room");
+    decrypt::drain(&mut tx, &mut row).expect("drained");
     tx.commit().await.expect("durable");
 }
 
@@ -206,7 +206,7 @@ async fn a_device_that_came_and_was_revoked_while_the_invitation_waited_is_not_f
     bob.client.accept(alice.alias()).await.expect("joined");
     assert_eq!(bob.stands(&founded.room).await, (ghost.commit.epoch.next(), 0));
     let mut reader = bob.context().vault.read().await.expect("a turn");
-    assert!(!foreign_devices::has_any(reader.db().expect("db"), &founded.room).await.expect("read"));
+    assert!(!foreign_devices::has_any(reader.db().expect("db"), &founded.room).expect("read"));
 }
 
 #[tokio::test]
@@ -224,11 +224,11 @@ async fn a_room_with_a_foreign_device_of_old_is_silent() {
     let (room, keys) = tx.room(&founded.room).expect("the room");
     room.apply(keys, &ghost.commit.upload.commit).expect("applied");
     let epoch = room.epoch();
-    room::set_epoch(tx.db().expect("db"), &founded.room, epoch, ManifestSeq(1)).await.expect("noted");
+    room::set_epoch(tx.db().expect("db"), &founded.room, epoch, ManifestSeq(1)).expect("noted");
     tx.commit().await.expect("durable");
     let mut tx = ClientTx::begin(bob.context()).await.expect("a transaction");
-    foreign_devices::check_later(tx.vault.db().expect("db"), &founded.room).await.expect("noted");
-    device_checks::check_rooms(&mut tx).await.expect("checked");
+    foreign_devices::check_later(tx.vault.db().expect("db"), &founded.room).expect("noted");
+    device_checks::check_rooms(&mut tx).expect("checked");
     let (events, _) = tx.commit().await.expect("durable");
     let warned = |event: &Event| matches!(event, Event::Notice(notice) if notice.code == "foreign-device");
     assert_eq!(events.iter().filter(|event| warned(event)).count(), 1, "{events:?}");

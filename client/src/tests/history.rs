@@ -5,6 +5,7 @@ use std::path::PathBuf;
 use posthouse_spec::Millis;
 use rand::rngs::StdRng;
 use rand::{RngExt as _, SeedableRng as _};
+use rusqlite::params;
 use serde_json::Value;
 
 use super::world::{Founded, Person, World};
@@ -19,7 +20,7 @@ use crate::model::message::Direction;
 use crate::model::message::Message;
 use crate::model::message::MessageState;
 use crate::model::message::Page;
-use crate::vault::db::sql;
+use crate::vault::db::sql::{self, Sql as _, first};
 use crate::vault::messages::message;
 use crate::vault::messages::message::Incoming;
 use crate::{Client, FileToSend, Search, Treatment, Unlock};
@@ -55,7 +56,7 @@ fn text(text: &str) -> Search {
 /// Executes SQL on the vault.
 async fn sql(person: &Person, statement: &'static str) {
     let mut tx = person.context().vault.begin().await.expect("a transaction");
-    sql::query(statement).persistent(false).execute(tx.db().expect("db")).await.expect("done");
+    tx.db().expect("db").run(statement, &[]).expect("done");
     tx.commit().await.expect("durable");
 }
 
@@ -189,11 +190,14 @@ async fn a_transfer_skips_a_message_that_came_through_another_room_of_its_chat()
         "DELETE FROM messages WHERE text = 'tea first'",
         "UPDATE messages SET local = 200, room = zeroblob(32) WHERE text = 'tea again'",
     ] {
-        sql::query(statement).execute(db).await.unwrap();
+        db.run(statement, &[]).unwrap();
     }
     history_chunk::unpack(db, &chunk, clock::now()).await.unwrap();
-    let texts = sql::query_scalar::<String>("SELECT text FROM messages WHERE kind = 'text' ORDER BY local");
-    assert_eq!(texts.fetch_all(db).await.unwrap(), ["tea first", "tea again"]);
+    assert_eq!(
+        db.all("SELECT text FROM messages WHERE kind = 'text' ORDER BY local", &[], first::<String>,)
+            .unwrap(),
+        ["tea first", "tea again"]
+    );
 }
 
 #[tokio::test]
@@ -211,8 +215,7 @@ async fn a_transfer_replaces_an_imported_copy() {
     let mut tx = vault.begin().await.unwrap();
     let db = tx.db().unwrap();
     history_chunk::unpack(db, &chunk, clock::now()).await.unwrap();
-    let ranks = sql::query_scalar::<i64>("SELECT rank FROM messages WHERE text = 'tea'");
-    assert_eq!(ranks.fetch_all(db).await.unwrap(), [1 << 62]);
+    assert_eq!(db.all("SELECT rank FROM messages WHERE text = 'tea'", &[], first::<i64>).unwrap(), [1 << 62]);
 }
 
 #[tokio::test]
@@ -341,10 +344,18 @@ async fn the_index_follows_what_is_changed_and_deleted() {
     sql(&bob, INTEGRITY).await;
     sql(&bob, "DELETE FROM messages").await;
     let mut reader = bob.context().vault.read().await.expect("a turn");
-    let left = sql::query_scalar(
-        "SELECT (SELECT count(*) FROM search_forms) + (SELECT count(*) FROM message_text_docsize)",
+    assert_eq!(
+        reader
+            .db()
+            .expect("db")
+            .one(
+                "SELECT (SELECT count(*) FROM search_forms) + (SELECT count(*) FROM message_text_docsize)",
+                &[],
+                first,
+            )
+            .ok(),
+        Some(0_i64)
     );
-    assert_eq!(left.fetch_one(reader.db().expect("db")).await.ok(), Some(0_i64));
 }
 
 #[tokio::test]
@@ -555,7 +566,7 @@ async fn export_import_export_says_the_same() {
         body_hash: None,
     };
     let mut tx = bob.context().vault.begin().await.expect("a transaction");
-    message::insert_incoming(tx.db().expect("db"), &lost, clock::now()).await.expect("stored");
+    message::insert_incoming(tx.db().expect("db"), &lost, clock::now()).expect("stored");
     tx.commit().await.expect("durable");
     let first = exported(&bob.client).await;
     let path = file(&bob, "letters.jsonl", first.as_bytes());
@@ -583,10 +594,12 @@ async fn an_import_brings_files_back() {
     tells(&world, &alice, &bob, &["look"]).await;
     let details = Details { files: vec![StoredFile { once: false, ..roses() }], ..Details::default() };
     let mut tx = bob.context().vault.begin().await.expect("a transaction");
-    sql::query("UPDATE messages SET details = ? WHERE text = 'look'")
-        .bind(serde_json::to_string(&details).expect("JSON"))
-        .execute(tx.db().expect("db"))
-        .await
+    tx.db()
+        .expect("db")
+        .run(
+            "UPDATE messages SET details = ? WHERE text = 'look'",
+            params![serde_json::to_string(&details).expect("JSON")],
+        )
         .expect("changed");
     tx.commit().await.expect("durable");
     let export = exported(&bob.client).await;
@@ -602,7 +615,7 @@ async fn an_import_brings_files_back() {
         let history = bob.client.history(&of, Page::default()).await.expect("a history");
         let last = history.last().expect("a message");
         let mut reader = bob.context().vault.read().await.expect("a reader");
-        let stored = message::details(reader.db().expect("db"), last.local).await.expect("details");
+        let stored = message::details(reader.db().expect("db"), last.local).expect("details");
         assert_eq!((last.text.as_deref(), &stored.files[..]), (Some(text), files));
     }
 }
@@ -654,7 +667,7 @@ async fn an_import_stands_before_what_came_here_and_gives_way_to_it() {
         body_hash: None,
     };
     let mut tx = bob.context().vault.begin().await.expect("a transaction");
-    let local = message::insert_incoming(tx.db().expect("db"), &proven, clock::now()).await.expect("stored");
+    let local = message::insert_incoming(tx.db().expect("db"), &proven, clock::now()).expect("stored");
     tx.commit().await.expect("durable");
     assert!(local.is_some());
     assert_eq!(texts(&history().await), ["first", "third", "what she really wrote"]);

@@ -22,14 +22,14 @@ async fn an_offer_that_arrives_while_the_device_reads_its_request_is_followed() 
 
     // The lock is fair, so the offer is stored directly after the transfer's first turn.
     let mut tx = vault.begin().await.expect("a transaction");
-    history_transfers::seek_before(tx.db().expect("db"), 100).await.expect("requested");
+    history_transfers::seek_before(tx.db().expect("db"), 100).expect("requested");
     let mut transfer = pin!(testing::exchange_history(alice.context(), sender));
     assert!(poll!(&mut transfer).is_pending());
     let mut offer = pin!(async {
         let mut tx = vault.begin().await.expect("a transaction");
         let (giver, secret) = (DeviceId::new([1; 32]), Zeroizing::new([2; 32]));
         let offer = IncomingHistory { giver, secret, wanted: history_chunk::everything(1, 100) };
-        history_transfers::find(tx.db().expect("db"), &offer).await.expect("offered");
+        history_transfers::find(tx.db().expect("db"), &offer).expect("offered");
         tx.commit().await.expect("durable");
         std::future::pending::<()>().await;
     });

@@ -261,7 +261,7 @@ async fn an_alias_that_changes_hands_is_a_new_person() {
         bound: posthouse_spec::Millis(2),
     };
     let mut tx = alice.context().vault.begin().await.expect("a transaction");
-    let error = verification::update_contact(tx.db().expect("db"), &known).await.expect_err("not who it was");
+    let error = verification::update_contact(tx.db().expect("db"), &known).expect_err("not who it was");
     tx.commit().await.expect("durable");
     assert!(matches!(error, ClientError::AccountChanged(_)));
     let number = alice.client.verify(bob.alias()).await.expect("a number");

@@ -31,8 +31,8 @@ async fn friends(world: &World) -> (Person, Person, RoomId) {
 /// Processes waiting items, like a pass of the sync.
 async fn takes_what_waits(person: &Person, id: &RoomId) {
     let mut tx = ClientTx::begin(person.context()).await.expect("a transaction");
-    let row = room::by_id(tx.vault.db().expect("db"), id).await.expect("read");
-    decrypt::drain(&mut tx, &mut row.expect("the room")).await.expect("drained");
+    let row = room::by_id(tx.vault.db().expect("db"), id).expect("read");
+    decrypt::drain(&mut tx, &mut row.expect("the room")).expect("drained");
     tx.commit().await.expect("durable");
 }
 
@@ -148,7 +148,7 @@ async fn a_link_that_another_look_up_has_overtaken_is_no_rollback() {
     let hub = Hub::new(world).await;
     let alice = hub.person("alice", 0).await;
     let mut tx = alice.context().vault.begin().await.expect("a transaction");
-    relays::pin(tx.db().expect("db"), &newest.domain, &first, Millis(1)).await.expect("written");
+    relays::pin(tx.db().expect("db"), &newest.domain, &first, Millis(1)).expect("written");
     tx.commit().await.expect("durable");
     let follow = || Box::pin(follow_relay(alice.context(), &newest.domain, newest.signed()));
 

@@ -2,7 +2,7 @@
 
 use super::message_actions::letters;
 use super::world::Person;
-use crate::vault::db::sql;
+use crate::vault::db::sql::{self, Sql as _, first};
 use crate::vault::files::blobs;
 use crate::{Conversation, ExportTimes, FileStream, Page, clock};
 
@@ -17,10 +17,7 @@ async fn import(person: &Person, into: &Conversation, count: usize) -> String {
 }
 
 async fn holds(person: &Person, query: &'static str) -> bool {
-    sql::query_scalar(query)
-        .fetch_one(person.context().vault.read().await.unwrap().db().unwrap())
-        .await
-        .unwrap()
+    person.context().vault.read().await.unwrap().db().unwrap().one(query, &[], first).unwrap()
 }
 
 #[tokio::test]
@@ -49,8 +46,8 @@ async fn imported_files_are_not_deleted_to_make_space() {
     let (_world, alice, bob) = letters(&["stays"]).await;
     import(&alice, &Conversation::With(bob.alias().clone()), 1).await;
     let mut tx = alice.context().vault.begin().await.unwrap();
-    blobs::take_unused(tx.db().unwrap(), 0, clock::now()).await.unwrap();
-    assert_eq!(blobs::of_messages(tx.db().unwrap()).await.unwrap().len(), 1);
+    blobs::take_unused(tx.db().unwrap(), 0, clock::now()).unwrap();
+    assert_eq!(blobs::of_messages(tx.db().unwrap()).unwrap().len(), 1);
 }
 
 #[tokio::test]

@@ -16,7 +16,7 @@ use super::world::{Person, World};
 use crate::model::message::{Conversation, Message, Page};
 use crate::rooms::client_tx::ClientTx;
 use crate::rooms::inbound::content;
-use crate::vault::db::sql;
+use crate::vault::db::sql::{Sql as _, first};
 use crate::vault::messages::pages::{Filter, Order, Scope};
 use crate::vault::messages::unattributed::Unattributed;
 use crate::vault::messages::{actions, pages};
@@ -78,12 +78,12 @@ async fn after(person: &Person, messages: &[&Unattributed]) -> BTreeMap<MessageI
     let mut tx = ClientTx::begin(person.context()).await.expect("a transaction");
     for message in messages {
         let db = tx.vault.db().expect("db");
-        let mut room = room::by_id(db, &message.room).await.expect("read").expect("the room");
-        content::take(&mut tx, &mut room, (*message).clone()).await.expect("taken");
+        let mut room = room::by_id(db, &message.room).expect("read").expect("the room");
+        content::take(&mut tx, &mut room, (*message).clone()).expect("taken");
     }
     let scope = Scope::Room(messages[0].room);
     let db = tx.vault.db().expect("db");
-    let shown = pages::read(db, &scope, Filter::default(), Order::OldestFirst, 100).await.expect("read");
+    let shown = pages::read(db, &scope, Filter::default(), Order::OldestFirst, 100).expect("read");
     shown.iter().filter_map(|message| Some((message.id?, seen(message)))).collect()
 }
 
@@ -215,9 +215,10 @@ async fn an_edit_replaces_the_text_and_a_deletion_takes_it_away() {
     let sent = line.submits().await.expect("sent").len() as u64;
     line.accepts(sent).await.expect("noted");
     let mut reader = alice.context().vault.read().await.expect("a turn");
-    let kept: Vec<Vec<u8>> = sql::query_scalar("SELECT content FROM messages WHERE content IS NOT NULL")
-        .fetch_all(reader.db().expect("db"))
-        .await
+    let kept: Vec<Vec<u8>> = reader
+        .db()
+        .expect("db")
+        .all("SELECT content FROM messages WHERE content IS NOT NULL", &[], first)
         .expect("read");
     let holds = |text: &str| kept.iter().any(|content| String::from_utf8_lossy(content).contains(text));
     assert!(holds("attic") && !holds("cellar") && !holds("garden") && !holds("greenhouse"));
@@ -275,15 +276,14 @@ async fn a_mark_finds_its_message_in_the_next_room_too() {
     // The room broke before the reaction was encrypted. The reaction is sent in another room, and
     // gets another id there.
     let mut tx = alice.context().vault.begin().await.expect("a transaction");
-    let id = history_id(&mut tx, local).await;
-    let reaction = actions::own_reactions(tx.db().expect("db"), &id).await.expect("read");
-    actions::rename(tx.db().expect("db"), local + 1, &MessageId::new([9; 32])).await.expect("renamed");
-    let renamed =
-        actions::own_reactions(tx.db().expect("db"), &reaction[0].target).await.expect("read").remove(0);
+    let id = history_id(&mut tx, local);
+    let reaction = actions::own_reactions(tx.db().expect("db"), &id).expect("read");
+    actions::rename(tx.db().expect("db"), local + 1, &MessageId::new([9; 32])).expect("renamed");
+    let renamed = actions::own_reactions(tx.db().expect("db"), &reaction[0].target).expect("read").remove(0);
     assert_eq!(renamed.id, MessageId::new([9; 32]));
 }
 
-async fn history_id(tx: &mut crate::vault::Tx<'_>, local: u64) -> MessageId {
-    let message = crate::vault::messages::message::by_local(tx.db().expect("db"), local).await.expect("read");
+fn history_id(tx: &mut crate::vault::Tx<'_>, local: u64) -> MessageId {
+    let message = crate::vault::messages::message::by_local(tx.db().expect("db"), local).expect("read");
     message.and_then(|message| message.id).expect("an id")
 }

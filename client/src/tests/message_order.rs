@@ -118,7 +118,7 @@ async fn a_page_of_a_long_history_is_read_from_an_index() {
     for scope in [Scope::All, Scope::Room(room), Scope::Peer(with)] {
         for order in [Order::NewestFirst, Order::OldestFirst, Order::AsWritten] {
             for place in [None, Some(1)] {
-                let plan = pages::plan(reader.db().expect("db"), &scope, place, order).await.expect("a plan");
+                let plan = pages::plan(reader.db().expect("db"), &scope, place, order).expect("a plan");
                 let sorts = plan.iter().any(|step| step.contains("TEMP B-TREE FOR ORDER BY"));
                 assert!(
                     !sorts && plan[0].contains("INDEX messages_"),
@@ -133,7 +133,7 @@ async fn a_page_of_a_long_history_is_read_from_an_index() {
 async fn a_thread_and_the_number_of_replies_are_read_from_an_index() {
     let world = World::new();
     let (_, bob, _) = friends(&world).await;
-    let plan = threads::plan(bob.context().vault.read().await.expect("a turn").db().expect("db")).await;
+    let plan = threads::plan(bob.context().vault.read().await.expect("a turn").db().expect("db"));
     let plan = plan.expect("a plan");
     let uses = |table: &str, index: &str| plan.iter().any(|it| it.starts_with(table) && it.contains(index));
     assert!(uses("SEARCH a ", "messages_answers") && uses("SEARCH t ", "messages_answers"), "{plan:#?}");

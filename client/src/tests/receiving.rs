@@ -9,7 +9,7 @@ use crate::model::event::Event;
 use crate::model::message::MessageState;
 use crate::rooms::commits::own_commit;
 use crate::sync::testing;
-use crate::vault::db::sql;
+use crate::vault::db::sql::Sql as _;
 use crate::vault::people::requests;
 use crate::{ClientError, clock};
 
@@ -170,7 +170,7 @@ async fn the_epochs_of_an_older_vault_are_forgotten_one_retention_after_the_upgr
     }
     let mut tx = bob.context().vault.begin().await.expect("a transaction");
     for undo in ["DROP TABLE past_epochs", "DELETE FROM _sqlx_migrations WHERE version = 34"] {
-        sql::query(undo).execute(tx.db().expect("db")).await.expect("undone");
+        tx.db().expect("db").run(undo, &[]).expect("undone");
     }
     tx.commit().await.expect("durable");
     let (bob, upgrade) = (bob.starts_again().await, clock::now());
@@ -213,7 +213,7 @@ async fn messages_held_for_an_invitation_are_decrypted_when_it_is_given_up() {
     let context = bob.context();
     let request = {
         let mut reader = context.vault.read().await.expect("a reader");
-        requests::by_room(reader.db().expect("db"), &hers).await.expect("read").expect("her invitation")
+        requests::by_room(reader.db().expect("db"), &hers).expect("read").expect("her invitation")
     };
     let why = ClientError::Room { doing: "join".to_owned(), why: "so says the test".to_owned() };
     testing::give_up(context, bob.listener(), &request, &why).await.expect("given up");

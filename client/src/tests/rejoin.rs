@@ -15,7 +15,7 @@ use crate::model::message::{Conversation, MessageState, Page};
 use crate::model::room_summary::RoomState;
 use crate::rooms::repair::desync;
 use crate::sync::testing::SubmitConnection;
-use crate::vault::db::sql;
+use crate::vault::db::sql::Sql as _;
 use crate::vault::rooms::room::{self, RoomRow};
 use crate::{ChangeState, RoomChange, RoomEvent};
 
@@ -293,7 +293,7 @@ async fn a_clock_that_is_set_back_keeps_nothing_waiting() {
     let role = Role::Admin;
     let wanted = change(&alice, &room, RoomChange::Role { member: member(&bob), role }).await;
     let mut tx = alice.context().vault.begin().await.expect("a transaction");
-    sql::query("UPDATE changes SET due = 9000000000000").execute(tx.db().expect("db")).await.expect("noted");
+    tx.db().expect("db").run("UPDATE changes SET due = 9000000000000", &[]).expect("noted");
     tx.commit().await.expect("durable");
     alice.works().await;
     assert_eq!(outcome(&alice, &room, wanted).await.0, ChangeState::Done);
@@ -308,10 +308,10 @@ async fn a_stranger_cannot_reuse_the_id_of_a_former_direct_room() {
     bob.knows(&mallory).await;
     let forged = world.found(&mallory, &bob).await;
     let mut tx = mallory.context().vault.begin().await.expect("a transaction");
-    let row = room::by_id(tx.db().expect("db"), &forged.room).await.expect("read").expect("a room");
+    let row = room::by_id(tx.db().expect("db"), &forged.room).expect("read").expect("a room");
     let former = RoomRow { state: RoomState::Broken, peer: Some(alice.context().owner.account.id()), ..row };
     let mut tx = bob.context().vault.begin().await.expect("a transaction");
-    room::insert(tx.db().expect("db"), &former, crate::clock::now()).await.expect("stored");
+    room::insert(tx.db().expect("db"), &former, crate::clock::now()).expect("stored");
     tx.commit().await.expect("durable");
 
     bob.gets(&[forged.welcome]).await;

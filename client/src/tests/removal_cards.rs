@@ -29,8 +29,8 @@ async fn tell_about(
     let (time, device) = (clock::now().after(60_000), sender.device.device_id());
     let removal = Removal { room, account, time, sender: sender.account.id(), device };
     let mut tx = ClientTx::begin(to.context()).await.expect("the vault");
-    received_cards::take_card(&mut tx, &sender.device.sign(&removal), received).await.expect("taken");
-    let row = room::by_id(tx.vault.db().expect("the vault"), &room).await.expect("the vault");
+    received_cards::take_card(&mut tx, &sender.device.sign(&removal), received).expect("taken");
+    let row = room::by_id(tx.vault.db().expect("the vault"), &room).expect("the vault");
     tx.commit().await.expect("the vault");
     row.expect("the room").state
 }
@@ -52,9 +52,8 @@ async fn only_an_admins_own_card_about_this_account_closes_a_group() {
         let removal = Removal { room, account: id(account), time, sender: id(sender), device };
         let mut tx = ClientTx::begin(carol.context()).await.expect("the vault");
         received_cards::take_card(&mut tx, &signer.context().owner.device.sign(&removal), time)
-            .await
             .expect("taken");
-        received_cards::take_waiting_cards(&mut tx, &id(sender)).await.expect("taken");
+        received_cards::take_waiting_cards(&mut tx, &id(sender)).expect("taken");
         tx.commit().await.expect("the vault");
         assert_eq!(state(&carol, &room).await, expected);
     }
@@ -67,14 +66,11 @@ async fn many_messages_of_a_removed_person_cause_one_card() {
     change(&alice, &room, RoomChange::Remove { member: member(&dave) }).await;
     hub.settle(&[&alice]).await;
     let mut tx = ClientTx::begin(alice.context()).await.expect("the vault");
-    let room =
-        room::by_id(tx.vault.db().expect("the vault"), &room).await.expect("the vault").expect("the room");
+    let room = room::by_id(tx.vault.db().expect("the vault"), &room).expect("the vault").expect("the room");
     for _ in 0..3 {
-        left_behind::send_card(&mut tx, &room, &dave.context().owner.account.id(), None)
-            .await
-            .expect("queued");
+        left_behind::send_card(&mut tx, &room, &dave.context().owner.account.id(), None).expect("queued");
     }
-    assert_eq!(cards::all(tx.vault.db().expect("the vault")).await.expect("the vault").len(), 1);
+    assert_eq!(cards::all(tx.vault.db().expect("the vault")).expect("the vault").len(), 1);
 }
 
 #[tokio::test]
@@ -121,10 +117,10 @@ async fn no_card_goes_to_somebody_who_is_in_the_successor() {
     assert_eq!(bob.client.room_moves(&room).await.expect("the room").returned.len(), 1);
     let mut tx = ClientTx::begin(bob.context()).await.expect("the vault");
     let db = tx.vault.db().expect("the vault");
-    removal_cards::add_recipient(db, &room, &dave.context().owner.account.id()).await.expect("stored");
-    let former = room::by_id(db, &room).await.expect("the vault").expect("the room");
-    left_behind::send_cards(&mut tx, &former).await.expect("checked");
-    assert!(cards::all(tx.vault.db().expect("the vault")).await.expect("the vault").is_empty());
+    removal_cards::add_recipient(db, &room, &dave.context().owner.account.id()).expect("stored");
+    let former = room::by_id(db, &room).expect("the vault").expect("the room");
+    left_behind::send_cards(&mut tx, &former).expect("checked");
+    assert!(cards::all(tx.vault.db().expect("the vault")).expect("the vault").is_empty());
 }
 
 #[tokio::test]
@@ -135,7 +131,6 @@ async fn a_card_is_passed_on_to_the_other_devices_unless_it_is_dated_ahead() {
         let both = hub.world().next_device(&bob, false).await.context().owner.account.now();
         let mut tx = bob.context().vault.begin().await.expect("the vault");
         verification::update_own_account(tx.db().expect("the vault"), &bob.context().owner, &both)
-            .await
             .expect("his chain");
         tx.commit().await.expect("the vault");
         if has_moved {
@@ -144,6 +139,6 @@ async fn a_card_is_passed_on_to_the_other_devices_unless_it_is_dated_ahead() {
         tell(&alice, &bob, room, clock::now().after(delay)).await;
         assert_eq!(state(&bob, &room).await, RoomState::Removed);
         let mut reader = bob.context().vault.read().await.expect("the vault");
-        assert_eq!(cards::all(reader.db().expect("the vault")).await.expect("the vault").len(), copies);
+        assert_eq!(cards::all(reader.db().expect("the vault")).expect("the vault").len(), copies);
     }
 }

@@ -44,7 +44,7 @@ async fn gets_invitation(device: &Person, by: &Person, room: &RoomId, welcome: D
     device.knows(by).await;
     device.gets(&[welcome]).await;
     let mut tx = device.context().vault.begin().await.expect("a transaction");
-    let request = requests::by_room(tx.db().expect("db"), room).await.expect("read");
+    let request = requests::by_room(tx.db().expect("db"), room).expect("read");
     tx.commit().await.expect("durable");
     let request = request.expect("an invitation");
     if request.answer == requests::Answer::Accepted {
@@ -91,10 +91,10 @@ async fn a_device_renews_its_leaf_once_after_it_has_joined() {
         let mut tx = person.context().vault.begin().await.expect("a transaction");
         let db = tx.db().expect("db");
         assert!(
-            !leaf_renewals::is_due(db, &room, clock::now()).await.expect("read"),
+            !leaf_renewals::is_due(db, &room, clock::now()).expect("read"),
             "what a person does goes first"
         );
-        leaf_renewals::put(db, &room, Millis(1)).await.expect("written");
+        leaf_renewals::put(db, &room, Millis(1)).expect("written");
         tx.commit().await.expect("durable");
     }
     hub.settle(&all).await;
@@ -102,7 +102,7 @@ async fn a_device_renews_its_leaf_once_after_it_has_joined() {
     for person in [&bob, &carol] {
         if !renewed(person, &room).await {
             let mut tx = person.context().vault.begin().await.expect("a transaction");
-            leaf_renewals::put(tx.db().expect("db"), &room, Millis(1)).await.expect("written");
+            leaf_renewals::put(tx.db().expect("db"), &room, Millis(1)).expect("written");
             tx.commit().await.expect("durable");
         }
     }

@@ -8,6 +8,7 @@ use posthouse_spec::cbor::Octets;
 use posthouse_spec::client::Delivery;
 use posthouse_spec::client::delivery::{AccountDelivery, MessageDelivery};
 use posthouse_spec::{ChainSeq, RoomId};
+use rusqlite::params;
 
 use super::group_helpers::{group, says};
 use super::hub::Hub;
@@ -17,7 +18,7 @@ use crate::identity::{chains, verification};
 use crate::model::message::{Conversation, Page};
 use crate::rooms::commits::key_packages::{DEFAULT_SUITE, check_key_packages, leaf_identity};
 use crate::rooms::inbound::authorship::IN_TRANSIT_MS;
-use crate::vault::db::sql;
+use crate::vault::db::sql::Sql as _;
 use crate::vault::people::{deleted_accounts, revocations, wanted_chains};
 
 /// Returns a group of Alice and Bob, and a text of Alice that is encrypted for it.
@@ -59,8 +60,10 @@ async fn a_first_letter_arrives_although_its_device_was_revoked_meanwhile() {
         bob.knows(&hub.world().next_device(&alice, true).await).await;
         if !is_news {
             let mut tx = bob.context().vault.begin().await.expect("a transaction");
-            let earlier = sql::query("UPDATE revocations SET noticed = noticed - 2 * ?");
-            earlier.bind(IN_TRANSIT_MS.cast_signed()).execute(tx.db().expect("db")).await.expect("stored");
+            tx.db()
+                .expect("db")
+                .run("UPDATE revocations SET noticed = noticed - 2 * ?", params![IN_TRANSIT_MS.cast_signed()])
+                .expect("stored");
             tx.commit().await.expect("durable");
         }
         hub.hand_out(&bob).await;
@@ -127,7 +130,7 @@ async fn a_false_home_does_not_displace_the_request_to_the_true_one() {
     };
     bob.gets(&[announced("h.localhost"), announced("m.localhost")]).await;
     let mut reader = bob.context().vault.read().await.expect("a turn");
-    let wanted = wanted_chains::all(reader.db().expect("db")).await.expect("read");
+    let wanted = wanted_chains::all(reader.db().expect("db")).expect("read");
     assert!(wanted.iter().any(|wanted| wanted.home.as_str() == "h.localhost"), "{wanted:?}");
 }
 
@@ -139,8 +142,8 @@ async fn the_home_relay_lifts_a_deletion_that_another_one_made_up() {
     let account = alice.context().owner.account.id();
     let deleted = posthouse_crypto::identity::Deleted { at: clock::now(), by_owner: false };
     let mut tx = bob.context().vault.begin().await.expect("a transaction");
-    deleted_accounts::put(tx.db().expect("db"), &account, deleted).await.expect("stored");
-    wanted_chains::want(tx.db().expect("db"), &account, &alice.alias().domain).await.expect("stored");
+    deleted_accounts::put(tx.db().expect("db"), &account, deleted).expect("stored");
+    wanted_chains::want(tx.db().expect("db"), &account, &alice.alias().domain).expect("stored");
     tx.commit().await.expect("durable");
     bob.client.send(alice.alias(), "hello").await.expect_err("she counts as deleted");
     bob.works().await;
@@ -161,6 +164,6 @@ async fn a_revoked_device_cannot_take_the_new_one_along_by_adding_it_on_a_branch
 
     let mut tx = bob.context().vault.begin().await.expect("a transaction");
     let db = tx.db().expect("db");
-    assert_eq!(chains::store(db, &best, &branch).await.expect("stored"), Preference::PinnedWins);
-    assert_eq!(revocations::devices(db, &best.id()).await.expect("read"), [thief.device.device_id()].into());
+    assert_eq!(chains::store(db, &best, &branch).expect("stored"), Preference::PinnedWins);
+    assert_eq!(revocations::devices(db, &best.id()).expect("read"), [thief.device.device_id()].into());
 }

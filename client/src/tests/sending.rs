@@ -40,11 +40,11 @@ async fn a_clearing_elsewhere_spares_what_was_encrypted_before_it_and_accepted_a
     let at = crate::now().after(1000);
     let mut tx = alice.context().vault.begin().await.unwrap();
     for (item, now) in sealed.iter().rev().take(2).rev().zip([at, at.after(1)]) {
-        sent_ciphertexts::accept(tx.db().unwrap(), item.number, now).await.unwrap();
-        outbox::accept(tx.db().unwrap(), item.number).await.unwrap();
+        sent_ciphertexts::accept(tx.db().unwrap(), item.number, now).unwrap();
+        outbox::accept(tx.db().unwrap(), item.number).unwrap();
     }
     let (cleared, peer) = (Cleared { received: at, written: at, at }, bob.context().owner.account.id());
-    clearing::follow(tx.db().unwrap(), peer.as_bytes(), &cleared, at, (0, 1000)).await.unwrap();
+    clearing::follow(tx.db().unwrap(), peer.as_bytes(), &cleared, at, (0, 1000)).unwrap();
     tx.commit().await.unwrap();
     let left = alice.client.history(&Conversation::With(bob.alias().clone()), Page::default()).await.unwrap();
     assert_eq!(left.iter().map(|message| message.text.as_deref()).collect::<Vec<_>>(), [Some("too late")]);

@@ -73,7 +73,7 @@ async fn exchange(people: &[&Person]) -> Vec<SlotKind> {
 /// Accepts everything that was encrypted, as the relay.
 async fn accepted(person: &Person) {
     let mut reader = person.context().vault.read().await.expect("a turn");
-    let last = owner::positions(reader.db().expect("db")).await.expect("read").last_number;
+    let last = owner::positions(reader.db().expect("db")).expect("read").last_number;
     drop(reader);
     SubmitConnection::open(person.context(), person.listener(), last.0).await.expect("a line");
     assert_ne!(last, Number(0));

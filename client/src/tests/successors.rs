@@ -132,7 +132,7 @@ async fn a_removal_counts_for_a_device_that_was_away() {
             // As after a move of her account.
             let mut tx = carol.context().vault.begin().await.expect("a transaction");
             tx.delete_room(&room).expect("deleted");
-            room::set_awaited(tx.db().expect("db"), &room, clock::now()).await.expect("stored");
+            room::set_awaited(tx.db().expect("db"), &room, clock::now()).expect("stored");
             tx.commit().await.expect("durable");
             change(&bob, &room, RoomChange::Add { alias: carol.alias().clone() }).await;
         }
@@ -160,7 +160,7 @@ async fn a_device_that_rejoins_notices_whom_the_founder_has_brought_back() {
 
     hub.fault(|faults| faults.away.clear());
     let mut tx = alice.context().vault.begin().await.expect("a transaction");
-    changes::hasten_carried(tx.db().expect("db"), &account).await.expect("stored");
+    changes::hasten_carried(tx.db().expect("db"), &account).expect("stored");
     tx.commit().await.expect("durable");
     hub.settle(&[&alice]).await;
     hub.take(&carol);
@@ -242,7 +242,7 @@ async fn who_is_invited_by_another_member_learns_from_the_founder_whom_to_await(
     assert_eq!(dave.client.members(&room).await.expect("members").len(), 4);
 
     let mut tx = ClientTx::begin(alice.context()).await.expect("a transaction");
-    lost_messages::send_due(&mut tx).await.expect("queued");
+    lost_messages::send_due(&mut tx).expect("queued");
     tx.commit().await.expect("durable");
     hub.settle(&[&alice, &dave]).await;
     assert_eq!(dave.client.members(&room).await.expect("members").len(), 3);
@@ -272,7 +272,7 @@ async fn false_successor(hub: &Hub, alice: &Person, dave: &Person, room: RoomId)
     });
     let mut tx = ClientTx::begin(dave.context()).await.expect("the vault");
     let succession = serde_json::from_value(record).expect("a record");
-    successors::put(tx.vault.db().expect("the vault"), &other, &succession, None).await.expect("stored");
+    successors::put(tx.vault.db().expect("the vault"), &other, &succession, None).expect("stored");
     tx.commit().await.expect("the vault");
     other
 }
@@ -302,7 +302,7 @@ async fn an_owner_does_not_back_a_successor_by_passing_on_what_her_invitation_ha
     let claimed =
         Continues { previous: room, room: other, ancestors: List::new(vec![room]).ok(), hearsay: None };
     let mut tx = ClientTx::begin(alice.context()).await.expect("the vault");
-    claimed_ancestors::put(tx.vault.db().expect("the vault"), &claimed).await.expect("stored");
+    claimed_ancestors::put(tx.vault.db().expect("the vault"), &claimed).expect("stored");
     tx.commit().await.expect("the vault");
     change(&alice, &other, RoomChange::Add { alias: carol.alias().clone() }).await;
     hub.settle(&[&alice, &carol]).await;
@@ -314,10 +314,10 @@ async fn an_owner_does_not_back_a_successor_by_passing_on_what_her_invitation_ha
 async fn claim_skipped(person: &Person, group: RoomId, skipped: RoomId) -> RoomId {
     let mut tx = person.context().vault.begin().await.expect("the vault");
     let db = tx.db().expect("the vault");
-    let current = room::current_id(db, &group).await.expect("the vault");
-    let mut succession = successors::find(db, &current).await.expect("the vault").expect("its record");
+    let current = room::current_id(db, &group).expect("the vault");
+    let mut succession = successors::find(db, &current).expect("the vault").expect("its record");
     succession.skipped = vec![skipped];
-    successors::put(db, &current, &succession, Some(clock::now())).await.expect("stored");
+    successors::put(db, &current, &succession, Some(clock::now())).expect("stored");
     tx.commit().await.expect("the vault");
     current
 }
@@ -366,7 +366,7 @@ async fn false_claims_to_both_an_owner_and_a_member_cause_only_a_question() {
     let other = group(&hub, &[&alice]).await;
     let claimed = Continues { previous: other, room, ancestors: List::new(vec![other]).ok(), hearsay: None };
     let mut tx = carol.context().vault.begin().await.expect("the vault");
-    claimed_ancestors::put(tx.db().expect("the vault"), &claimed).await.expect("stored");
+    claimed_ancestors::put(tx.db().expect("the vault"), &claimed).expect("stored");
     tx.commit().await.expect("the vault");
     alice.client.move_room(&other).await.expect("founded");
     claim_skipped(&alice, other, room).await;
@@ -383,12 +383,11 @@ async fn a_founder_steps_down_although_an_earlier_attempt_was_refused() {
     bob.client.move_room(&room).await.expect("founded");
     let mut tx = bob.context().vault.begin().await.expect("the vault");
     let (db, own) = (tx.db().expect("the vault"), bob.context().owner.account.id());
-    let next = room::current_id(db, &room).await.expect("the vault");
+    let next = room::current_id(db, &room).expect("the vault");
     let attempt = RoomChange::Role { member: Who::Account(own), role: Role::Admin };
-    let attempt = changes::insert(db, &next, &attempt, Some(&own), Millis(clock::now().0 - 3_600_000))
-        .await
-        .expect("stored");
-    changes::set_state(db, attempt, ChangeState::Refused, None).await.expect("stored");
+    let attempt =
+        changes::insert(db, &next, &attempt, Some(&own), Millis(clock::now().0 - 3_600_000)).expect("stored");
+    changes::set_state(db, attempt, ChangeState::Refused, None).expect("stored");
     tx.commit().await.expect("the vault");
     hub.settle(&[&bob]).await;
     let members = bob.client.members(&room).await.expect("members");
@@ -405,14 +404,14 @@ async fn a_founder_cannot_date_their_own_role() {
     let (right, time) = (Right::Role(founder, Role::Admin), clock::now().after(60_000));
     let mut tx = ClientTx::begin(alice.context()).await.expect("the vault");
     let db = tx.vault.db().expect("the vault");
-    let current = room::current(db, &room).await.expect("the vault").expect("the room");
+    let current = room::current(db, &room).expect("the vault").expect("the room");
     assert_ne!(current.room, room);
-    decided_rights::forget(db, &room, None).await.expect("the vault");
+    decided_rights::forget(db, &room, None).expect("the vault");
     let other = Right::Role(alice.context().owner.account.id(), Role::Owner);
     let said =
         Unread { rights: List::new(vec![right.dated(time), other.dated(time)]).ok(), ..Unread::default() };
-    rights::statements::take(&mut tx, &current, (founder, device, time), &said).await.expect("taken");
-    let known = decided_rights::all(tx.vault.db().expect("the vault"), &room).await.expect("the vault");
+    rights::statements::take(&mut tx, &current, (founder, device, time), &said).expect("taken");
+    let known = decided_rights::all(tx.vault.db().expect("the vault"), &room).expect("the vault");
     assert_eq!(known.iter().map(|known| known.right).collect::<Vec<_>>(), [other]);
 }
 
@@ -452,13 +451,13 @@ async fn a_device_does_not_repeat_a_leave_if_another_one_has_accepted_the_invita
             let time =
                 order::believed(welcome.decided.decision.peek().expect("a decision").time, welcome.received);
             let mut tx = dave.context().vault.begin().await.expect("the vault");
-            member_since::put(tx.db().expect("the vault"), &welcome.room, time, time).await.expect("stored");
+            member_since::put(tx.db().expect("the vault"), &welcome.room, time, time).expect("stored");
             tx.commit().await.expect("the vault");
         }
         dave.gets(&items).await;
         dave.works().await;
         let mut reader = dave.context().vault.read().await.expect("the vault");
-        let queued = cards::all(reader.db().expect("the vault")).await.expect("the vault");
+        let queued = cards::all(reader.db().expect("the vault")).expect("the vault");
         let has_answered = !queued.is_empty() || hub.asked().iter().any(|request| request.contains("card"));
         assert_eq!(has_answered, !is_accepted);
     }
@@ -482,7 +481,7 @@ async fn a_losing_room_lifts_no_removal_by_claiming_to_have_skipped_a_room_of_an
     let [account, source] = [&bob, &dave].map(|person| person.context().owner.account.id());
     let removal = Membership { account, state: MembershipState::Removed, time: clock::now() };
     let mut tx = carol.context().vault.begin().await.expect("the vault");
-    memberships::put(tx.db().expect("the vault"), &room, &removal, Some(&source)).await.expect("stored");
+    memberships::put(tx.db().expect("the vault"), &room, &removal, Some(&source)).expect("stored");
     tx.commit().await.expect("the vault");
 
     hub.take(&alice);
@@ -500,7 +499,7 @@ async fn a_message_whose_author_was_unconfirmed_in_a_former_room_is_taken_when_i
     alice.client.move_room(&room).await.expect("founded");
     let (author, mut tx) = (&bob.context().owner, ClientTx::begin(alice.context()).await.expect("the vault"));
     let mut former =
-        room::by_id(tx.vault.db().expect("the vault"), &room).await.expect("the vault").expect("the room");
+        room::by_id(tx.vault.db().expect("the vault"), &room).expect("the vault").expect("the room");
     let message = Unattributed {
         room,
         account: author.account.id(),
@@ -511,10 +510,10 @@ async fn a_message_whose_author_was_unconfirmed_in_a_former_room_is_taken_when_i
         content: MimiContent::text(rand::random(), "on my way").expect("a text").to_cbor(),
         body_hash: [1; 32],
     };
-    content::take(&mut tx, &mut former, message.clone()).await.expect("kept");
-    content::attribute(&mut tx, &message.account, &message.home, Some("no answer")).await.expect("refused");
+    content::take(&mut tx, &mut former, message.clone()).expect("kept");
+    content::attribute(&mut tx, &message.account, &message.home, Some("no answer")).expect("refused");
     let again = Unattributed { home: author.alias.domain.clone(), body_hash: [2; 32], ..message };
-    content::take(&mut tx, &mut former, again).await.expect("taken");
+    content::take(&mut tx, &mut former, again).expect("taken");
     tx.commit().await.expect("the vault");
     assert!(says(&alice, &room, "on my way").await);
 }

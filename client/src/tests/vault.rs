@@ -17,7 +17,7 @@ use crate::model::message::Page;
 use crate::profile::{Profile, Unlock};
 use crate::vault::Vault;
 use crate::vault::db::mls;
-use crate::vault::db::sql;
+use crate::vault::db::sql::{Sql as _, first};
 use crate::vault::delivery::outbox;
 use crate::vault::messages::message;
 use crate::vault::rooms::own_key_packages;
@@ -110,13 +110,14 @@ async fn a_vault_of_a_newer_version_is_left_alone() {
     let unlock = Unlock::KeyFile(house.key_file());
     let vault = Vault::create(&house.profile, &unlock).await.expect("a new vault");
     let mut tx = vault.begin().await.expect("a transaction");
-    sql::query(
-        "INSERT INTO _sqlx_migrations (version, description, success, checksum, execution_time)
+    tx.db()
+        .expect("db")
+        .run(
+            "INSERT INTO _sqlx_migrations (version, description, success, checksum, execution_time)
          VALUES (1000, 'later', 1, x'00', 0)",
-    )
-    .execute(tx.db().expect("db"))
-    .await
-    .expect("a later migration");
+            &[],
+        )
+        .expect("a later migration");
     tx.commit().await.expect("durable");
     vault.close().await.expect("closed");
     drop(vault);
@@ -185,9 +186,9 @@ async fn a_last_resort_counts_only_while_it_is_recent() {
     let mut tx = vault.begin().await.expect("a transaction");
     let package = NewKeyPackage { bytes: vec![1], hash: KeyPackageHash::new([1; 32]) };
     let suite = Suite::PostQuantum;
-    own_key_packages::insert(tx.db().expect("db"), suite, true, &package, Millis(5)).await.expect("kept");
+    own_key_packages::insert(tx.db().expect("db"), suite, true, &package, Millis(5)).expect("kept");
     for (since, counts) in [(5, true), (6, false)] {
-        let found = own_key_packages::has_last_resort(tx.db().expect("db"), suite, Millis(since)).await;
+        let found = own_key_packages::has_last_resort(tx.db().expect("db"), suite, Millis(since));
         assert_eq!(found.expect("an answer"), counts, "since {since}");
     }
 }
@@ -246,8 +247,8 @@ async fn a_transaction_that_is_dropped_leaves_nothing() {
         let (room, keys) = tx.room(&founded.room).expect("the room");
         room.seal(keys, b"never sent").expect("sealed");
         let db = tx.db().expect("db");
-        message::set_state(db, 1, MessageState::Failed, Some("never")).await.expect("written");
-        outbox::forget_intent(db, 1).await.expect("written");
+        message::set_state(db, 1, MessageState::Failed, Some("never")).expect("written");
+        outbox::forget_intent(db, 1).expect("written");
     }
     let message = alice.client.message(1).await.expect("the message");
     assert_eq!(message.state, MessageState::Queued);
@@ -269,7 +270,6 @@ async fn a_refused_registration_is_taken_up_with_the_same_keys() {
         assert_eq!((error.code(), error.category()), ("relay-not-running", Category::Network), "{error}");
         let vault = Vault::open(&house.profile, &unlock).await.expect("the vault is there");
         let owner = crate::vault::account::owner::load(vault.read().await.expect("a turn").db().expect("db"))
-            .await
             .expect("readable")
             .expect("an owner");
         codes.push((owner.recovery.expect("the words").to_string(), owner.account.id()));
@@ -288,7 +288,7 @@ async fn a_commit_reaches_the_medium_on_every_system() {
     let alice = World::new().person("alice").await;
     let mut tx = alice.context().vault.begin().await.expect("a transaction");
     for (text, wanted) in [("PRAGMA fullfsync", 1_i64), ("PRAGMA synchronous", 2)] {
-        let found: i64 = sql::query_scalar(text).fetch_one(tx.db().expect("db")).await.expect("a setting");
+        let found: i64 = tx.db().expect("db").one(text, &[], first).expect("a setting");
         assert_eq!(found, wanted, "{text}");
     }
 }
@@ -300,7 +300,7 @@ async fn a_full_disk_is_said_and_the_vault_goes_on_when_there_is_space() {
     alice.knows(&bob).await;
     let pages = async |text: &'static str| {
         let mut tx = alice.context().vault.begin().await.expect("a transaction");
-        sql::query(text).execute(tx.db().expect("db")).await.expect("set");
+        tx.db().expect("db").run(text, &[]).expect("set");
         tx.commit().await.expect("durable");
     };
     pages("PRAGMA max_page_count = 1").await;
@@ -324,8 +324,8 @@ async fn the_secrets_of_key_packages_are_read_only_when_they_are_needed() {
     let vault = &alice.context().vault;
     let counts = async || {
         let mut reader = vault.read().await.expect("the vault");
-        let all = mls::all(reader.db().expect("db")).await.expect("rows").len();
-        (all, mls::without_key_packages(reader.db().expect("db")).await.expect("rows").len())
+        let all = mls::all(reader.db().expect("db")).expect("rows").len();
+        (all, mls::without_key_packages(reader.db().expect("db")).expect("rows").len())
     };
     alice.claimed().await;
     let (all, others) = counts().await;
@@ -336,7 +336,7 @@ async fn the_secrets_of_key_packages_are_read_only_when_they_are_needed() {
     let mut tx = vault.begin().await.expect("a transaction");
     assert_eq!(forget_key_packages(tx.keys(), Millis(u64::MAX)).expect("none"), 0);
     assert_eq!(
-        forget_key_packages(tx.keys_with_packages().await.expect("keys"), Millis(u64::MAX)).expect("one"),
+        forget_key_packages(tx.keys_with_packages().expect("keys"), Millis(u64::MAX)).expect("one"),
         1
     );
     tx.commit().await.expect("durable");

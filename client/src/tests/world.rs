@@ -41,7 +41,7 @@ use crate::vault::Vault;
 use crate::vault::account::enrolments::NewDeviceKeys;
 use crate::vault::account::owner;
 use crate::vault::account::owner::{OwnAccount, Owner};
-use crate::vault::db::sql;
+use crate::vault::db::sql::Sql as _;
 use crate::vault::delivery::outbox;
 use crate::vault::delivery::outbox::Outgoing;
 use crate::vault::messages::deferred;
@@ -208,7 +208,7 @@ impl World {
             deleted: None,
         };
         let mut tx = home.vault.begin().await.expect("a transaction");
-        owner::insert(tx.db().expect("a database"), &owner, Millis(1)).await.expect("stored");
+        owner::insert(tx.db().expect("a database"), &owner, Millis(1)).expect("stored");
         tx.commit().await.expect("durable");
         self.moves_in(home, &owner).await
     }
@@ -220,8 +220,8 @@ impl World {
         let binding = self.bind(owner);
         let mut tx = vault.begin().await.expect("a transaction");
         let db = tx.db().expect("a database");
-        owner::confirm(db, &binding, Millis(1)).await.expect("confirmed");
-        relays::pin(db, &owner.alias.domain, self.manifest.signed(), Millis(1)).await.expect("pinned");
+        owner::confirm(db, &binding, Millis(1)).expect("confirmed");
+        relays::pin(db, &owner.alias.domain, self.manifest.signed(), Millis(1)).expect("pinned");
         tx.commit().await.expect("durable");
         vault.close().await.expect("closed");
         drop(vault);
@@ -254,8 +254,8 @@ impl World {
         let context = by.context();
         let peer = with.context().owner.account.id();
         let mut tx = context.vault.begin().await.expect("a transaction");
-        contacts::consent(tx.db().expect("db"), &peer).await.expect("consent");
-        direct_rooms::begin(tx.db().expect("db"), &peer).await.expect("begun");
+        contacts::consent(tx.db().expect("db"), &peer).expect("consent");
+        direct_rooms::begin(tx.db().expect("db"), &peer).expect("begun");
         tx.commit().await.expect("durable");
         let room = direct_room::found(context, &peer, &self.manifest, key_packages::DEFAULT_SUITE)
             .await
@@ -391,7 +391,7 @@ impl Person {
             bound: Millis(1),
         };
         let mut tx = self.context().vault.begin().await.expect("a transaction");
-        crate::identity::verification::update_contact(tx.db().expect("db"), &known).await.expect("learnt");
+        crate::identity::verification::update_contact(tx.db().expect("db"), &known).expect("learnt");
         tx.commit().await.expect("durable");
     }
 
@@ -418,7 +418,6 @@ impl Person {
         let package = key_package(tx.keys(), &identity, suite, last_resort, &mut rand::rng(), clock::now())
             .expect("a key package");
         own_key_packages::insert(tx.db().expect("db"), suite, last_resort, &package, Millis(1))
-            .await
             .expect("kept");
         tx.commit().await.expect("durable");
         ClaimedKeyPackage {
@@ -433,15 +432,15 @@ impl Person {
     pub(crate) async fn has_met(&self, world: &World) {
         let mut tx = self.context().vault.begin().await.expect("a transaction");
         let db = tx.db().expect("db");
-        relays::pin(db, &world.manifest.domain, world.manifest.signed(), Millis(2)).await.expect("pinned");
+        relays::pin(db, &world.manifest.domain, world.manifest.signed(), Millis(2)).expect("pinned");
         tx.commit().await.expect("durable");
     }
 
     /// Returns the epoch of a room, and the number of items that wait for it.
     pub(crate) async fn stands(&self, room: &RoomId) -> (Epoch, u64) {
         let mut reader = self.context().vault.read().await.expect("a turn");
-        let row = room::by_id(reader.db().expect("db"), room).await.expect("read").expect("the room");
-        let waiting = deferred::load(reader.db().expect("db"), room).await.expect("read");
+        let row = room::by_id(reader.db().expect("db"), room).expect("read").expect("the room");
+        let waiting = deferred::load(reader.db().expect("db"), room).expect("read");
         (row.epoch, waiting.items)
     }
 
@@ -468,7 +467,7 @@ impl Person {
     /// Marks the sender of a request as verified, as after a look-up.
     pub(crate) async fn finds_out(&self, room: &RoomId) {
         let mut tx = self.context().vault.begin().await.expect("a transaction");
-        requests::set_verified(tx.db().expect("db"), room).await.expect("noted");
+        requests::set_verified(tx.db().expect("db"), room).expect("noted");
         tx.commit().await.expect("durable");
     }
 
@@ -520,7 +519,7 @@ impl Person {
         };
         let again = Millis::default();
         let commit = OwnCommit { room: *id, epoch: proposed.epoch, hash: proposed.hash, upload, again };
-        own_commits::put(tx.db().expect("db"), &commit).await.expect("kept");
+        own_commits::put(tx.db().expect("db"), &commit).expect("kept");
         tx.commit().await.expect("durable");
         commit
     }
@@ -533,7 +532,7 @@ impl Person {
         self.knows(other).await;
         let mut tx = self.context().vault.begin().await.expect("a transaction");
         let account = other.context().owner.account.id();
-        contacts::consent(tx.db().expect("db"), &account).await.expect("consent");
+        contacts::consent(tx.db().expect("db"), &account).expect("consent");
         tx.commit().await.expect("durable");
     }
 
@@ -563,8 +562,8 @@ impl Person {
             // A new attempt also waits.
             "UPDATE healing SET due = 1 WHERE due <> 1",
         ] {
-            let done = sql::query(sql).execute(tx.db().expect("db")).await.expect("written");
-            passed += done.rows_affected();
+            let done = tx.db().expect("db").run(sql, &[]).expect("written");
+            passed += done;
         }
         tx.commit().await.expect("durable");
         passed > 0
@@ -577,10 +576,10 @@ impl Person {
         tx.commit().await.expect("durable");
         if all {
             let mut tx = self.context().vault.begin().await.expect("a transaction");
-            sql::query("DELETE FROM mls").execute(tx.db().expect("db")).await.expect("deleted");
+            tx.db().expect("db").run("DELETE FROM mls", &[]).expect("deleted");
             // A dropped transaction reloads the keys from the database. So the deletion is
             // committed first.
-            sql::query("COMMIT").execute(tx.db().expect("db")).await.expect("durable");
+            tx.db().expect("db").run("COMMIT", &[]).expect("durable");
         }
     }
 
@@ -588,8 +587,8 @@ impl Person {
     pub(crate) async fn takes_back(&self, item: &Outgoing) {
         let mut tx = self.context().vault.begin().await.expect("a transaction");
         let db = tx.db().expect("db");
-        outbox::requeue_for_encryption(db, item).await.expect("taken back");
-        room::set_stale(db, &item.room, item.epoch).await.expect("noted");
+        outbox::requeue_for_encryption(db, item).expect("taken back");
+        room::set_stale(db, &item.room, item.epoch).expect("noted");
         tx.commit().await.expect("durable");
     }
 }

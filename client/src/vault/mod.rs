@@ -21,12 +21,15 @@ use futures::future::BoxFuture;
 use posthouse_crypto::Account;
 use posthouse_crypto::room::member::{Keys, Room};
 use posthouse_runtime::fs::{self, File};
+use posthouse_runtime::task::pause;
 use posthouse_spec::{AccountId, RoomId};
+use rusqlite::Connection;
 use tokio::sync::{Mutex, MutexGuard, watch};
 
 use crate::error::{ClientError, VaultError};
 use crate::profile::{Profile, Unlock};
-use crate::vault::db::sql::{self, SqliteConnection};
+use crate::vault::db::handle::Database;
+use crate::vault::db::sql::Sql as _;
 use crate::vault::files::copies::CopyFolders;
 use crate::vault::files::folder::ChunkFolder;
 use crate::vault::messages::search_forms;
@@ -49,8 +52,7 @@ pub(crate) struct Vault {
 }
 
 struct OpenVault {
-    /// `None` after the vault was closed.
-    connection: Option<SqliteConnection>,
+    database: Database,
     keys: Keys,
     /// Whether `keys` has the secrets of all key packages.
     has_key_packages: bool,
@@ -86,8 +88,8 @@ impl Vault {
                 })
                 .await?
             };
-            let connection = db::database::open(&profile.database(), &key, true).await?;
-            Self::from_connection(connection, key, lock, profile).await
+            let database = db::database::open(&profile.database(), &key, true).await?;
+            Self::from_database(database, key, lock, profile)
         })
     }
 
@@ -105,26 +107,26 @@ impl Vault {
             if !fs::exists(profile.database()) {
                 return Err(VaultError::DatabaseMissing(profile.database()));
             }
-            let connection = db::database::open(&profile.database(), &key, false).await?;
-            Self::from_connection(connection, key, lock, profile).await
+            let database = db::database::open(&profile.database(), &key, false).await?;
+            Self::from_database(database, key, lock, profile)
         })
     }
 
-    async fn from_connection(
-        connection: SqliteConnection,
+    fn from_database(
+        database: Database,
         key: db::key::VaultKey,
         lock: VaultLock,
         profile: &Profile,
     ) -> Result<Self, VaultError> {
         let mut open = OpenVault {
-            connection: Some(connection),
+            database,
             keys: Keys::load(std::iter::empty()),
             has_key_packages: false,
             rooms: HashMap::new(),
             chains: people::contacts::ValidChains::default(),
             dirty: true,
         };
-        open.reload().await?;
+        open.reload()?;
         let files = ChunkFolder::new(profile.files());
         let (copies, commits) = (CopyFolders::of(profile), watch::Sender::new(()));
         Ok(Self { open: Mutex::new(open), waiting: Arc::default(), key, files, copies, commits, lock })
@@ -157,8 +159,10 @@ impl Vault {
 
     /// Like [`Vault::read`], but lets a batch of another task run to its end.
     pub(crate) async fn read_patiently(&self) -> Result<Reader<'_>, VaultError> {
+        // Statements do not yield, so a loop over transactions lets other tasks run here.
+        pause().await;
         let mut open = self.open.lock().await;
-        open.reload().await?;
+        open.reload()?;
         Ok(Reader { open })
     }
 
@@ -171,20 +175,20 @@ impl Vault {
     pub(crate) async fn begin(&self) -> Result<Tx<'_>, VaultError> {
         let Reader { mut open } = self.read().await?;
         open.dirty = true;
-        sql::query("BEGIN IMMEDIATE").execute(open.connection()?).await?;
+        open.connection()?.run("BEGIN IMMEDIATE", &[])?;
         Ok(Tx { open, commits: &self.commits })
     }
 
     /// Adds texts to the search index if it lacks more than `rest`. Returns whether it still does. Other tasks wait for one such step
     /// at most.
     pub(crate) async fn index_some(&self, rest: u32) -> Result<bool, VaultError> {
-        if !search_forms::lack_more_than(self.read().await?.db()?, rest).await? {
+        if !search_forms::lack_more_than(self.read().await?.db()?, rest)? {
             return Ok(false);
         }
         let mut tx = self.begin().await?;
-        search_forms::make_some(tx.db()?).await?;
+        search_forms::make_some(tx.database()).await?;
         // Within the transaction, or arriving messages would keep a search waiting.
-        let more = search_forms::lack_more_than(tx.db()?, rest).await?;
+        let more = search_forms::lack_more_than(tx.db()?, rest)?;
         tx.commit().await?;
         Ok(more)
     }
@@ -204,7 +208,7 @@ impl Vault {
     pub(crate) async fn erase_deleted(&self) {
         let erased = async {
             let mut reader = self.read_patiently().await?;
-            reader.db()?.blocking(|db| Ok(db.execute_batch("PRAGMA wal_checkpoint(TRUNCATE)")?)).await
+            reader.open.database.blocking(|db| Ok(db.execute_batch("PRAGMA wal_checkpoint(TRUNCATE)")?)).await
         };
         if let Err(error) = erased.await {
             tracing::warn!(%error, "cannot erase deleted data from the vault's files yet");
@@ -214,9 +218,7 @@ impl Vault {
     /// Closes the database, and releases the lock. All later operations return an error.
     pub(crate) async fn close(&self) -> Result<(), VaultError> {
         let mut open = self.open.lock().await;
-        if let Some(connection) = open.connection.take() {
-            connection.close().await?;
-        }
+        open.database.close().await?;
         // Otherwise it is released with the last clone of the client.
         let _ = self.lock.0.unlock();
         Ok(())
@@ -259,19 +261,19 @@ pub(crate) fn delete(profile: &Profile) -> Result<(), VaultError> {
 }
 
 impl OpenVault {
-    fn connection(&mut self) -> Result<&mut SqliteConnection, VaultError> {
-        self.connection.as_mut().ok_or_else(|| VaultError::Sql("it was closed".to_owned()))
+    fn connection(&mut self) -> Result<&mut Connection, VaultError> {
+        self.database.connection()
     }
 
     /// Rolls back an abandoned transaction, and reloads the state in memory.
-    async fn reload(&mut self) -> Result<(), VaultError> {
+    fn reload(&mut self) -> Result<(), VaultError> {
         if !self.dirty {
             return Ok(());
         }
         let connection = self.connection()?;
         // Fails if no transaction is open, which does not matter.
-        let _ = sql::query("ROLLBACK").execute(&mut *connection).await;
-        let rows = db::mls::without_key_packages(connection).await?;
+        let _ = connection.run("ROLLBACK", &[]);
+        let rows = db::mls::without_key_packages(connection)?;
         self.keys = Keys::load(rows.into_iter());
         self.has_key_packages = false;
         self.rooms.clear();
@@ -287,7 +289,7 @@ pub(crate) struct Reader<'a> {
 
 impl Reader<'_> {
     /// Returns the connection to the database.
-    pub(crate) fn db(&mut self) -> Result<&mut SqliteConnection, VaultError> {
+    pub(crate) fn db(&mut self) -> Result<&mut Connection, VaultError> {
         self.open.connection()
     }
 }
@@ -301,17 +303,22 @@ pub(crate) struct Tx<'a> {
 
 impl Tx<'_> {
     /// Returns the connection to the database.
-    pub(crate) fn db(&mut self) -> Result<&mut SqliteConnection, VaultError> {
+    pub(crate) fn db(&mut self) -> Result<&mut Connection, VaultError> {
         self.open.connection()
     }
 
+    /// Returns the database, for statements that take long.
+    pub(crate) fn database(&mut self) -> &mut Database {
+        &mut self.open.database
+    }
+
     /// Returns the MLS keys, with the secrets of all key packages.
-    pub(crate) async fn keys_with_packages(&mut self) -> Result<&mut Keys, VaultError> {
+    pub(crate) fn keys_with_packages(&mut self) -> Result<&mut Keys, VaultError> {
         let open = &mut *self.open;
         if !open.has_key_packages {
             let writes = open.keys.take_writes();
-            db::mls::apply(open.connection()?, writes).await?;
-            open.keys = Keys::load(db::mls::all(open.connection()?).await?.into_iter());
+            db::mls::apply(open.connection()?, writes)?;
+            open.keys = Keys::load(db::mls::all(open.connection()?)?.into_iter());
             open.has_key_packages = true;
         }
         Ok(&mut open.keys)
@@ -339,8 +346,8 @@ impl Tx<'_> {
     }
 
     /// Returns the account of a contact.
-    pub(crate) async fn account(&mut self, id: &AccountId) -> Result<Option<Arc<Account>>, VaultError> {
-        let chain = people::contacts::encoded_chain(self.db()?, id).await?;
+    pub(crate) fn account(&mut self, id: &AccountId) -> Result<Option<Arc<Account>>, VaultError> {
+        let chain = people::contacts::encoded_chain(self.db()?, id)?;
         chain.map(|chain| self.open.chains.validate(chain)).transpose()
     }
 
@@ -371,9 +378,8 @@ impl Tx<'_> {
     pub(crate) async fn commit(mut self) -> Result<(), VaultError> {
         let open = &mut *self.open;
         let writes = open.keys.take_writes();
-        let connection = open.connection()?;
-        db::mls::apply(connection, writes).await?;
-        connection.blocking(|db| Ok(db.execute_batch("COMMIT")?)).await?;
+        db::mls::apply(open.connection()?, writes)?;
+        open.database.blocking(|db| Ok(db.execute_batch("COMMIT")?)).await?;
         open.dirty = false;
         self.commits.send_replace(());
         Ok(())

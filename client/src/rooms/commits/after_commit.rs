@@ -49,7 +49,7 @@ const MAX_DOUBLINGS: u64 = 5;
 const LOSSES_BEFORE_PRIORITY: u64 = 3;
 
 /// Stores the members and the context of a room, and requests unknown or outdated account chains.
-pub(crate) async fn record(tx: &mut ClientTx<'_>, room: &RoomId) -> Result<(), ClientError> {
+pub(crate) fn record(tx: &mut ClientTx<'_>, room: &RoomId) -> Result<(), ClientError> {
     let (state, _) = tx.vault.room(room)?;
     let (epoch, context, leaves) = (state.epoch(), state.context().clone(), state.members());
     let mut rows: BTreeMap<AccountId, MemberRow> = BTreeMap::new();
@@ -68,25 +68,22 @@ pub(crate) async fn record(tx: &mut ClientTx<'_>, room: &RoomId) -> Result<(), C
         seq.0 = seq.0.max(leaf.claim.seq);
     }
     let rows: Vec<MemberRow> = rows.into_values().collect();
-    members::replace(tx.vault.db()?, room, &rows).await?;
-    contexts::put(tx.vault.db()?, room, epoch, &context).await?;
+    members::replace(tx.vault.db()?, room, &rows)?;
+    contexts::put(tx.vault.db()?, room, epoch, &context)?;
     let devices: Vec<DeviceId> = leaves.iter().map(|leaf| leaf.member.device).collect();
-    members::set_devices(tx.vault.db()?, room, epoch, &devices).await?;
-    if room::current_id(tx.vault.db()?, room).await? == *room {
-        sent_counts::add_audience(tx.vault.db()?, room).await?;
+    members::set_devices(tx.vault.db()?, room, epoch, &devices)?;
+    if room::current_id(tx.vault.db()?, room)? == *room {
+        sent_counts::add_audience(tx.vault.db()?, room)?;
     }
-    foreign_devices::retain_present(tx.vault.db()?, room, &devices).await?;
-    slots::keep_key(tx, room).await?;
-    slot_state::want(tx.vault.db()?, room, SlotKind::LastSeen).await?;
+    foreign_devices::retain_present(tx.vault.db()?, room, &devices)?;
+    slots::keep_key(tx, room)?;
+    slot_state::want(tx.vault.db()?, room, SlotKind::LastSeen)?;
     let own = tx.owner.account.now();
     for (account, (seq, home)) in newest {
-        let known = if account == own.id() {
-            Some(own.seq())
-        } else {
-            contacts::seq(tx.vault.db()?, &account).await?
-        };
+        let known =
+            if account == own.id() { Some(own.seq()) } else { contacts::seq(tx.vault.db()?, &account)? };
         if known.is_none_or(|known| known < seq) {
-            wanted_chains::want(tx.vault.db()?, &account, &home).await?;
+            wanted_chains::want(tx.vault.db()?, &account, &home)?;
             tx.work = true;
         }
     }
@@ -94,7 +91,7 @@ pub(crate) async fn record(tx: &mut ClientTx<'_>, room: &RoomId) -> Result<(), C
 }
 
 /// Handles the effects of a merged commit.
-pub(crate) async fn handle(
+pub(crate) fn handle(
     tx: &mut ClientTx<'_>,
     room: &mut RoomRow,
     before: RoomSnapshot,
@@ -105,43 +102,42 @@ pub(crate) async fn handle(
     let by = committer(change);
     let (state, _) = tx.vault.room(&room.room)?;
     if state.own_leaf().is_none() {
-        return close_removed(tx, room, by, change, time).await;
+        return close_removed(tx, room, by, change, time);
     }
     let after = RoomSnapshot::of(state, false);
     // Those who arrive in a successor are no news.
     let mut known = before.clone();
-    let awaited = awaited_members::all(tx.vault.db()?, &room.chat).await?;
+    let awaited = awaited_members::all(tx.vault.db()?, &room.chat)?;
     known.accounts.extend(awaited.into_iter().filter(|account| after.accounts.contains(account)));
     if before.context.role(&by) > after.context.role(&by) {
         // Nor is an acting owner who steps down.
-        known.context = owners::as_decided(tx.vault.db()?, &room.room, known.context).await?;
+        known.context = owners::as_decided(tx.vault.db()?, &room.room, known.context)?;
     }
-    let old_news = OldNews::of(tx, room, (&known.accounts, &after.accounts), time).await?;
-    let is_forged = is_by_foreign_device(tx, &room.room, change).await?;
-    Box::pin(follow_members(tx, room, &before, &after, change, time)).await?;
+    let old_news = OldNews::of(tx, room, (&known.accounts, &after.accounts), time)?;
+    let is_forged = is_by_foreign_device(tx, &room.room, change)?;
+    follow_members(tx, room, &before, &after, change, time)?;
     if !room.is_current() {
         return Ok(());
     }
     for member in &change.adds {
-        device_checks::check_entered(tx, &room.room, member).await?;
+        device_checks::check_entered(tx, &room.room, member)?;
         if !is_own && !before.accounts.contains(&member.account) {
-            device_checks::refresh_newcomer(tx, member).await?;
+            device_checks::refresh_newcomer(tx, member)?;
         }
     }
     let is_back = matches!(change.committer, Committer::External(_));
     if is_back && room.kind != RoomKind::Own {
         let told = RoomEvent::Returned { account: by, here: is_own };
-        room_events::put(tx, &room.room, Some(by), &told, time).await?;
+        room_events::put(tx, &room.room, Some(by), &told, time)?;
     }
     if matches!(room.kind, RoomKind::Group | RoomKind::Announcement) {
         // Changes that this device missed, that a foreign device made, or that are only repeated are not the committer's.
         let is_repeated = known.accounts == after.accounts
-            && rights::commits::is_for_others(tx, room, &by, (&before.context, &after.context)).await?;
+            && rights::commits::is_for_others(tx, room, &by, (&before.context, &after.context))?;
         let by = Some(by).filter(|_| !is_back && !is_forged && !is_repeated);
-        let mut shown =
-            RoomSnapshot { accounts: old_news.show(tx, room, &known.accounts).await?, ..known.clone() };
+        let mut shown = RoomSnapshot { accounts: old_news.show(tx, room, &known.accounts)?, ..known.clone() };
         // The role of a member can change before they arrive.
-        let (mut now, awaited) = (after.clone(), awaited_members::all(tx.vault.db()?, &room.chat).await?);
+        let (mut now, awaited) = (after.clone(), awaited_members::all(tx.vault.db()?, &room.chat)?);
         for account in awaited.into_iter().filter(|account| !known.accounts.contains(account)) {
             shown.accounts.insert(account);
             now.accounts.insert(account);
@@ -152,15 +148,15 @@ pub(crate) async fn handle(
                 RoomEvent::Left { accounts } => accounts.first().copied(),
                 _ => by,
             };
-            room_events::put(tx, &room.room, by, &told, time).await?;
+            room_events::put(tx, &room.room, by, &told, time)?;
         }
     }
-    membership::newcomers::note(tx, room, &after.accounts - &known.accounts).await?;
+    membership::newcomers::note(tx, room, &after.accounts - &known.accounts)?;
     if !change.adds.is_empty() {
-        profiles::forget_introduction(tx.vault.db()?, &room.chat.to_string()).await?;
+        profiles::forget_introduction(tx.vault.db()?, &room.chat.to_string())?;
     }
     for gone in before.accounts.difference(&after.accounts) {
-        members::remove_leaving(tx.vault.db()?, &room.room, gone).await?;
+        members::remove_leaving(tx.vault.db()?, &room.room, gone)?;
     }
     let brings_member = change.adds.iter().any(|added| {
         known.accounts.contains(&added.account) && (!change.removes.is_empty() || added.account != by)
@@ -171,14 +167,14 @@ pub(crate) async fn handle(
         && by != tx.owner.account.id()
     {
         // The member may not have followed yet, and may know too little to trust the committer, even one who is an owner by now.
-        leaf_renewal::schedule(tx, &room.room, after.context.admins.len()).await?;
+        leaf_renewal::schedule(tx, &room.room, after.context.admins.len())?;
         tx.work = true;
     }
     if is_own {
-        leaf_renewals::remove(tx.vault.db()?, &room.room).await?;
-        finish_own_changes(tx, room, &before, &after, change).await?;
+        leaf_renewals::remove(tx.vault.db()?, &room.room)?;
+        finish_own_changes(tx, room, &before, &after, change)?;
     } else if before.had_own {
-        retry_own_changes(tx, &room.room).await?;
+        retry_own_changes(tx, &room.room)?;
     }
     let may_add = |account: &AccountId| after.context.role(account) >= after.context.policy.add;
     if !may_add(&by)
@@ -186,16 +182,16 @@ pub(crate) async fn handle(
         && change.adds.iter().any(|added| may_add(&added.account))
     {
         // The new device of an admin does not take the rule from the member who has added it.
-        team_rule::offer(tx, room).await?;
+        team_rule::offer(tx, room)?;
     }
     if room.state == RoomState::Left {
-        return leaving::renew_leave_claim(tx, room).await;
+        return leaving::renew_leave_claim(tx, room);
     }
-    roles::end_absent(tx, &room.room).await
+    roles::end_absent(tx, &room.room)
 }
 
 /// Stores the new members, and what follows for those who come back or go.
-async fn follow_members(
+fn follow_members(
     tx: &mut ClientTx<'_>,
     room: &RoomRow,
     before: &RoomSnapshot,
@@ -203,9 +199,9 @@ async fn follow_members(
     change: &Change,
     time: EventTime,
 ) -> Result<(), ClientError> {
-    membership::commits::admit_earlier_members(tx, room, &change.adds).await?;
-    let audience = sent_counts::audience(tx.vault.db()?, &room.room).await?;
-    let awaited = awaited_members::all(tx.vault.db()?, &room.chat).await?;
+    membership::commits::admit_earlier_members(tx, room, &change.adds)?;
+    let audience = sent_counts::audience(tx.vault.db()?, &room.room)?;
+    let awaited = awaited_members::all(tx.vault.db()?, &room.chat)?;
     let is_back = |added: &Member| {
         audience.contains(&added.device)
             || room.peer == Some(added.account) && !before.accounts.contains(&added.account)
@@ -214,23 +210,21 @@ async fn follow_members(
     };
     if room.is_current() && change.adds.iter().any(is_back) {
         // The member has moved, or comes from another room of the conversation, possibly with a new device.
-        lost_messages::compare(tx, &room.room).await?;
+        lost_messages::compare(tx, &room.room)?;
     }
-    record(tx, &room.room).await?;
+    record(tx, &room.room)?;
     for added in &change.adds {
-        movers::remove(tx.vault.db()?, &room.room, &added.account).await?;
+        movers::remove(tx.vault.db()?, &room.room, &added.account)?;
     }
     if !room.is_group() {
         return Ok(());
     }
-    leavers::after_commit(tx, room, change, &before.context).await?;
+    leavers::after_commit(tx, room, change, &before.context)?;
     // Invitations to successors are judged by the roles and rules.
-    tx.work |= before.context != after.context && !requests::to_successors(tx.vault.db()?).await?.is_empty();
+    tx.work |= before.context != after.context && !requests::to_successors(tx.vault.db()?)?.is_empty();
     let member = match &change.committer {
         // Nobody removes revoked or foreign devices from a former room.
-        Committer::Member(by)
-            if room.is_current() || devices::is_active(tx, &by.account, &by.device).await? =>
-        {
+        Committer::Member(by) if room.is_current() || devices::is_active(tx, &by.account, &by.device)? => {
             Some(by)
         }
         _ => None,
@@ -244,23 +238,22 @@ async fn follow_members(
         EventTime::Decided(None) => tx.time(),
     };
     if let Some(by) = member {
-        rights::commits::take(tx, room, (by, time), (&before.context, &after.context), &change.rights)
-            .await?;
+        rights::commits::take(tx, room, (by, time), (&before.context, &after.context), &change.rights)?;
     }
-    owners::after_commit(tx, room, &after.context).await?;
+    owners::after_commit(tx, room, &after.context)?;
     match &change.committer {
         Committer::Member(by) if member.is_some() => {
             let commit = Commit { by: by.account, change, time };
-            membership::commits::take(tx, room, &commit, &came, &gone).await?;
-            rights::repeat::enforce(tx, room).await?;
-            membership::statements::recall(tx, room, &by.account).await
+            membership::commits::take(tx, room, &commit, &came, &gone)?;
+            rights::repeat::enforce(tx, room)?;
+            membership::statements::recall(tx, room, &by.account)
         }
         Committer::External(by) if room.is_current() && by.device == tx.owner.device.device_id() => {
             let gone: Vec<_> = gone.iter().map(|account| (*account, before.context.role(account))).collect();
-            let new = membership::commits::conclude(tx, room, &came, &gone).await?;
-            team_rule::came(tx, room, &new).await?;
-            membership::apply::entered(tx, &room.chat, time).await?;
-            membership::apply::enforce(tx, room).await
+            let new = membership::commits::conclude(tx, room, &came, &gone)?;
+            team_rule::came(tx, room, &new)?;
+            membership::apply::entered(tx, &room.chat, time)?;
+            membership::apply::enforce(tx, room)
         }
         _ => Ok(()),
     }
@@ -268,7 +261,7 @@ async fn follow_members(
 
 /// Shows how the members, roles and rules of a successor differ from those of the room that it replaces, in which some members were
 /// still `awaited`.
-pub(crate) async fn report_differences(
+pub(crate) fn report_differences(
     tx: &mut ClientTx<'_>,
     from: &RoomRow,
     to: &RoomRow,
@@ -277,8 +270,8 @@ pub(crate) async fn report_differences(
 ) -> Result<(), ClientError> {
     let mut snapshots = Vec::new();
     for room in [from, to] {
-        let Some(context) = contexts::newest(tx.vault.db()?, &room.room).await? else { return Ok(()) };
-        let members = members::select(tx.vault.db()?, &room.room, Some(&to.chat)).await?;
+        let Some(context) = contexts::newest(tx.vault.db()?, &room.room)? else { return Ok(()) };
+        let members = members::select(tx.vault.db()?, &room.room, Some(&to.chat))?;
         snapshots.push(RoomSnapshot {
             context,
             accounts: members
@@ -289,28 +282,27 @@ pub(crate) async fn report_differences(
             had_own: false,
         });
     }
-    for known in memberships::all(tx.vault.db()?, &to.chat).await? {
+    for known in memberships::all(tx.vault.db()?, &to.chat)? {
         // The removal has a line of its own, because somebody other than the founder may have made it.
         let account = &known.membership.account;
         if known.is_back && !snapshots[1].accounts.contains(account) {
             snapshots[0].accounts.remove(account);
             if known.lacks_line {
-                memberships::set_lacks_line(tx.vault.db()?, &to.chat, account, false).await?;
-                membership::apply::show(tx, to, &known.membership, None).await?;
+                memberships::set_lacks_line(tx.vault.db()?, &to.chat, account, false)?;
+                membership::apply::show(tx, to, &known.membership, None)?;
             }
         } else if known.is_out()
             && snapshots[1].accounts.contains(account)
             && snapshots[0].accounts.insert(*account)
         {
             // The founder may only have missed the removal.
-            room_events::put_notice(tx, &to.room, ChatNotice::Arrived { account: *account, others: 0 })
-                .await?;
+            room_events::put_notice(tx, &to.room, ChatNotice::Arrived { account: *account, others: 0 })?;
         }
     }
     // A founder who is an owner only until the owners have arrived is no news.
     let is_acting =
         snapshots[1].context.owners.len() > 1 && snapshots[1].context.role(&founder) == Role::Owner;
-    let decided = owners::as_decided(tx.vault.db()?, &from.room, snapshots[0].context.clone()).await?;
+    let decided = owners::as_decided(tx.vault.db()?, &from.room, snapshots[0].context.clone())?;
     let is_news = |told: &RoomEvent| match told {
         // Nor is it news that the previous founder no longer acts as an owner.
         RoomEvent::Role { account, role, .. }
@@ -323,17 +315,17 @@ pub(crate) async fn report_differences(
         RoomEvent::Unbanned { .. } => false,
         _ => true,
     };
-    let known = memberships::all(tx.vault.db()?, &to.chat).await?.into_iter().map(|row| row.membership);
+    let known = memberships::all(tx.vault.db()?, &to.chat)?.into_iter().map(|row| row.membership);
     let left =
         known.filter(|known| known.state == MembershipState::Left).map(|known| known.account).collect();
     // What the founder has missed differs too, although nobody has undone it.
-    let missed = decided_rights::missed(tx.vault.db()?, &to.chat).await?;
+    let missed = decided_rights::missed(tx.vault.db()?, &to.chat)?;
     // A plain member only carries over what others have decided.
     let may_decide = !is_acting || decided.role(&founder) > Role::Member;
     let author =
         author.filter(|author| may_decide && missed.is_empty() && snapshots[0].accounts.contains(author));
     for told in room_news(author, &snapshots[0], &snapshots[1], &left).into_iter().filter(is_news) {
-        room_events::put(tx, &to.room, author, &told, EventTime::Decided(None)).await?;
+        room_events::put(tx, &to.room, author, &told, EventTime::Decided(None))?;
     }
     Ok(())
 }
@@ -344,17 +336,13 @@ fn left(change: &Change) -> BTreeSet<AccountId> {
 }
 
 /// Checks whether a commit is by a device that does not belong to the account that it names.
-async fn is_by_foreign_device(
-    tx: &mut ClientTx<'_>,
-    room: &RoomId,
-    change: &Change,
-) -> Result<bool, ClientError> {
+fn is_by_foreign_device(tx: &mut ClientTx<'_>, room: &RoomId, change: &Change) -> Result<bool, ClientError> {
     let (Committer::Member(by) | Committer::External(by)) = &change.committer;
-    Ok(foreign_devices::of_account(tx.vault.db()?, room, &by.account).await?.contains(&by.device))
+    Ok(foreign_devices::of_account(tx.vault.db()?, room, &by.account)?.contains(&by.device))
 }
 
 /// Closes the room after this device was removed from it.
-async fn close_removed(
+fn close_removed(
     tx: &mut ClientTx<'_>,
     room: &mut RoomRow,
     by: AccountId,
@@ -366,21 +354,21 @@ async fn close_removed(
         |added: &&Member| added.home != tx.owner.alias.domain || added.device == tx.owner.device.device_id();
     if let Some(added) = change.adds.iter().filter(|added| added.account == own).find(is_replaced) {
         // This device has asked for a new leaf, or another one has moved the account. Then this one is added when it has followed.
-        wanted_chains::want(tx.vault.db()?, &own, &added.home).await?;
+        wanted_chains::want(tx.vault.db()?, &own, &added.home)?;
         room.state = RoomState::Broken;
         tx.work = true;
-        return Ok(room::set_awaited(tx.vault.db()?, &room.room, tx.now).await?);
+        return Ok(room::set_awaited(tx.vault.db()?, &room.room, tx.now)?);
     }
     let went = change.removes.iter().find(|gone| gone.account == own);
     let left = room.state == RoomState::Left || went.is_some_and(|gone| change.left.contains(&gone.leaf));
     if left {
-        return closed::close(tx, room, RoomState::Left, leaving::LEFT).await;
+        return closed::close(tx, room, RoomState::Left, leaving::LEFT);
     }
-    membership::left_behind::take_own_removal(tx, room, by, time).await
+    membership::left_behind::take_own_removal(tx, room, by, time)
 }
 
 /// Marks the changes of a decided own commit as done.
-async fn finish_own_changes(
+fn finish_own_changes(
     tx: &mut ClientTx<'_>,
     room: &RoomRow,
     before: &RoomSnapshot,
@@ -389,45 +377,44 @@ async fn finish_own_changes(
 ) -> Result<(), ClientError> {
     let mut reconciled = Vec::new();
     let mut has_carried = false;
-    for mut row in changes::in_state(tx.vault.db()?, &room.room, ChangeState::Deciding).await? {
+    for mut row in changes::in_state(tx.vault.db()?, &room.room, ChangeState::Deciding)? {
         let left_out = match (&row.change, &row.account) {
-            (RoomChange::Add { .. }, Some(account)) => devices::describe_missing(tx, room, account).await?,
+            (RoomChange::Add { .. }, Some(account)) => devices::describe_missing(tx, room, account)?,
             _ => None,
         };
-        changes::set_state(tx.vault.db()?, row.id, ChangeState::Done, left_out.as_deref()).await?;
+        changes::set_state(tx.vault.db()?, row.id, ChangeState::Done, left_out.as_deref())?;
         has_carried |= row.carried;
-        team_rule::after_own_change(tx, &row).await?;
+        team_rule::after_own_change(tx, &row)?;
         reconciled.extend(row.account.filter(|_| matches!(row.change, RoomChange::Devices { .. })));
         (row.state, row.reason) = (ChangeState::Done, left_out);
         if room.kind != RoomKind::Own {
             tx.emit(Event::Change(row.shown()));
         }
     }
-    changes::prune(tx.vault.db()?, &room.room).await?;
+    changes::prune(tx.vault.db()?, &room.room)?;
     for account in after.accounts.difference(&before.accounts).chain(&reconciled) {
-        key_package_claims::remove(tx.vault.db()?, Some(&room.room), account).await?;
+        key_package_claims::remove(tx.vault.db()?, Some(&room.room), account)?;
     }
     for account in &reconciled {
         // If the account's new device does not remove a revoked one, an admin does.
-        devices::reconcile(tx, &room.room, account, Urgency::Later).await?;
+        devices::reconcile(tx, &room.room, account, Urgency::Later)?;
     }
-    let awaits =
-        !change.adds.is_empty() && !membership::statements::absent(tx.vault.db()?, room).await?.is_empty();
+    let awaits = !change.adds.is_empty() && !membership::statements::absent(tx.vault.db()?, room)?.is_empty();
     if awaits || has_carried && room.chat != room.room {
-        membership::statements::announce(tx, room).await?;
+        membership::statements::announce(tx, room)?;
     }
     let mut banned = after.context.banned.clone().map_or_else(Vec::new, List::into_vec);
     banned.retain(|account| {
         !change.adds.is_empty() || !before.context.is_banned(account) && !before.accounts.contains(account)
     });
-    bans::tell_homes(tx, room, banned).await?;
+    bans::tell_homes(tx, room, banned)?;
     if !change.adds.is_empty() {
-        profile::offer(tx, &room.chat).await?;
-        moved_members::offer_rule(tx, room).await?;
-        team_rule::offer(tx, room).await?;
-        facts::offer(tx, room).await?;
+        profile::offer(tx, &room.chat)?;
+        moved_members::offer_rule(tx, room)?;
+        team_rule::offer(tx, room)?;
+        facts::offer(tx, room)?;
         if room.kind == RoomKind::Own {
-            records::mark_all_unsynced(tx.vault.db()?).await?;
+            records::mark_all_unsynced(tx.vault.db()?)?;
         }
     }
     tx.work = true;
@@ -435,12 +422,12 @@ async fn finish_own_changes(
 }
 
 /// Requeues the changes of an own commit after the hub decided another one.
-async fn retry_own_changes(tx: &mut ClientTx<'_>, room: &RoomId) -> Result<(), ClientError> {
-    let deciding = changes::in_state(tx.vault.db()?, room, ChangeState::Deciding).await?;
+fn retry_own_changes(tx: &mut ClientTx<'_>, room: &RoomId) -> Result<(), ClientError> {
+    let deciding = changes::in_state(tx.vault.db()?, room, ChangeState::Deciding)?;
     let losses = deciding.iter().map(|change| change.attempts).max().unwrap_or(0);
     let due = tx.now.after(retry_delay(losses, rand::random()));
-    changes::requeue(tx.vault.db()?, room, due, false).await?;
-    members::delay_leaving(tx.vault.db()?, room, due).await?;
+    changes::requeue(tx.vault.db()?, room, due, false)?;
+    members::delay_leaving(tx.vault.db()?, room, due)?;
     tx.work = true;
     Ok(())
 }

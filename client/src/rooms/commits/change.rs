@@ -58,7 +58,7 @@ const BEHIND: &str = "it waits for an earlier change about the same person";
 pub(crate) async fn advance(context: &Context, id: &RoomId) -> Result<Progress, ClientError> {
     let mut progress = Progress::default();
     let Some(turn) = context.changing.enter(*id) else { return Ok(progress) };
-    let Some(room) = room::by_id(context.vault.read().await?.db()?, id).await? else { return Ok(progress) };
+    let Some(room) = room::by_id(context.vault.read().await?.db()?, id)? else { return Ok(progress) };
     match run_pass(context, &room, &mut progress).await {
         Err(error) if error.is_temporary() => {
             let why = waiting_for(&error, context, &room.hub);
@@ -89,16 +89,16 @@ async fn run_pass(context: &Context, room: &RoomRow, progress: &mut Progress) ->
         progress.events.extend(desync::report_desynced(context, id, &why).await?);
         return Ok(());
     }
-    let unpublished = room::unpublished_group_info(context.vault.read().await?.db()?, id).await?;
+    let unpublished = room::unpublished_group_info(context.vault.read().await?.db()?, id)?;
     if let Some(group_info) = unpublished {
         create::publish(context, id, group_info).await?;
         let mut tx = context.vault.begin().await?;
-        room::remove_unpublished(tx.db()?, id).await?;
+        room::remove_unpublished(tx.db()?, id)?;
         tx.commit().await?;
     }
     let prepared = prepare_change::resolve(context, room, progress).await?;
     for _ in 0..MAX_COMMITS {
-        let waiting = own_commits::of_room(context.vault.read().await?.db()?, id).await?;
+        let waiting = own_commits::of_room(context.vault.read().await?.db()?, id)?;
         let commit = match waiting {
             Some(commit) if commit.again > clock::now() => break,
             Some(commit) => commit,
@@ -137,10 +137,10 @@ async fn needs_spent_packages(
     prepared: &PreparedChanges,
 ) -> Result<bool, ClientError> {
     let mut reader = context.vault.read().await?;
-    for change in changes::in_state(reader.db()?, id, ChangeState::Waiting).await? {
+    for change in changes::in_state(reader.db()?, id, ChangeState::Waiting)? {
         if let (RoomChange::Add { .. }, Some(account)) = (&change.change, &change.account)
             && prepared.packages.contains_key(account)
-            && key_package_claims::find(reader.db()?, Some(id), account).await?.is_none()
+            && key_package_claims::find(reader.db()?, Some(id), account)?.is_none()
         {
             return Ok(true);
         }
@@ -168,13 +168,13 @@ async fn set_waiting_reason(
 ) -> Result<(), ClientError> {
     let mut tx = context.vault.begin().await?;
     for state in [ChangeState::Waiting, ChangeState::Deciding] {
-        for mut change in changes::in_state(tx.db()?, id, state).await? {
+        for mut change in changes::in_state(tx.db()?, id, state)? {
             // A change that waits for another account's relay keeps that reason.
             let said = state == ChangeState::Waiting && change.reason.is_some();
             if !said && change.reason.as_deref() != Some(why) {
                 change.reason = Some(why.to_owned());
                 progress.events.push(Event::Change(change.shown()));
-                changes::set_state(tx.db()?, change.id, state, Some(why)).await?;
+                changes::set_state(tx.db()?, change.id, state, Some(why))?;
             }
         }
     }
@@ -191,13 +191,13 @@ async fn propose(
 ) -> Result<Option<OwnCommit>, ClientError> {
     loop {
         let mut tx = ClientTx::begin(context).await?;
-        let Some(room) = room::by_id(tx.vault.db()?, id).await? else { return Ok(None) };
-        let (wanted, mut decisions) = wanted_changes(&mut tx, &room).await?;
-        let leaving_members = members::leaving(tx.vault.db()?, id).await?;
+        let Some(room) = room::by_id(tx.vault.db()?, id)? else { return Ok(None) };
+        let (wanted, mut decisions) = wanted_changes(&mut tx, &room)?;
+        let leaving_members = members::leaving(tx.vault.db()?, id)?;
         let now = tx.now;
-        let (revoked, replaced) = outdated_leaves(&mut tx, id, &wanted).await?;
-        let renewal = leaf_renewals::is_due(tx.vault.db()?, id, now).await?;
-        let awaited = awaited_members::all(tx.vault.db()?, &room.chat).await?.into_iter().collect();
+        let (revoked, replaced) = outdated_leaves(&mut tx, id, &wanted)?;
+        let renewal = leaf_renewals::is_due(tx.vault.db()?, id, now)?;
+        let awaited = awaited_members::all(tx.vault.db()?, &room.chat)?.into_iter().collect();
         let (state, _) = tx.vault.room(id)?;
         let renewed = state.has_renewed() || state.context().kind == RoomKind::Own;
         let mut leaves: BTreeMap<AccountId, Vec<u32>> = BTreeMap::new();
@@ -237,7 +237,7 @@ async fn propose(
         // Every commit of this device also renews its leaf, if it has not done so.
         plan.contents.renew = !renewed || renewal;
         if plan.is_empty() && plan.contents.leaves.is_empty() && !renewal {
-            record_results(&mut tx, id, &plan).await?;
+            record_results(&mut tx, id, &plan)?;
             progress.events.extend(tx.commit().await?.0);
             if plan.refused.is_empty() {
                 return Ok(None);
@@ -247,28 +247,27 @@ async fn propose(
         }
         if let Some(new) = &plan.contents.context {
             let is_repetition = wanted.iter().any(rights::repeat::is_repetition);
-            plan.contents.rights = rights::commits::date(&mut tx, &room, new, is_repetition).await?;
+            plan.contents.rights = rights::commits::date(&mut tx, &room, new, is_repetition)?;
         }
         if room.is_group() && room.is_current() {
-            plan.contents.former = lineage::left_rooms(tx.vault.db()?, &room).await?;
+            plan.contents.former = lineage::left_rooms(tx.vault.db()?, &room)?;
         }
         let (state, keys) = tx.vault.room(id)?;
         match state.propose(keys, &plan.contents) {
             Ok(proposed) => {
-                record_results(&mut tx, id, &plan).await?;
+                record_results(&mut tx, id, &plan)?;
                 if renewal {
-                    leaf_renewal::postpone(&mut tx, id).await?;
+                    leaf_renewal::postpone(&mut tx, id)?;
                 }
                 for change in &plan.taken {
-                    changes::set_state(tx.vault.db()?, *change, ChangeState::Deciding, None).await?;
+                    changes::set_state(tx.vault.db()?, *change, ChangeState::Deciding, None)?;
                 }
-                let commit =
-                    own_commit::store(&mut tx.vault, &context.owner, id, proposed, &plan.fit).await?;
+                let commit = own_commit::store(&mut tx.vault, &context.owner, id, proposed, &plan.fit)?;
                 progress.events.extend(tx.commit().await?.0);
                 return Ok(Some(commit));
             }
             Err(error) => {
-                reject_or_split(&mut tx, id, &plan, &error).await?;
+                reject_or_split(&mut tx, id, &plan, &error)?;
                 progress.events.extend(tx.commit().await?.0);
             }
         }
@@ -277,38 +276,37 @@ async fn propose(
 
 /// Returns the waiting changes of a room, and the decisions about members that they carry out. Refuses those that a later decision has
 /// overtaken while they waited.
-async fn wanted_changes(
+fn wanted_changes(
     tx: &mut ClientTx<'_>,
     room: &RoomRow,
 ) -> Result<(Vec<ChangeRow>, BTreeMap<u64, Membership>), ClientError> {
     let (mut wanted, mut decisions) = (Vec::new(), BTreeMap::new());
     if !tx.is_live()
-        && !awaited_members::all(tx.vault.db()?, &room.chat).await?.is_empty()
-        && members::list(tx.vault.db()?, &room.room).await?.len() == 1
+        && !awaited_members::all(tx.vault.db()?, &room.chat)?.is_empty()
+        && members::list(tx.vault.db()?, &room.room)?.len() == 1
     {
         // The founder's mailbox may have commits of the previous room, which the successor must repeat first.
         return Ok((wanted, decisions));
     }
     // An addition has no account until the person's relay answers, so the plan cannot keep later changes about them behind it.
     let mut unresolved = BTreeSet::new();
-    for change in rights::repeat::plannable(tx, room).await? {
+    for change in rights::repeat::plannable(tx, room)? {
         if let (RoomChange::Add { alias }, None) = (&change.change, change.account) {
-            unresolved
-                .extend(contacts::by_alias(tx.vault.db()?, alias).await?.map(|known| known.account.id()));
+            unresolved.extend(contacts::by_alias(tx.vault.db()?, alias)?.map(|known| known.account.id()));
         } else if change.not_before.is_some()
             && change.account.is_some_and(|account| unresolved.contains(&account))
         {
-            changes::set_state(tx.vault.db()?, change.id, ChangeState::Waiting, Some(BEHIND)).await?;
+            changes::set_state(tx.vault.db()?, change.id, ChangeState::Waiting, Some(BEHIND))?;
             continue;
         }
-        if let Some(decision) = membership::apply::of_change(tx, &change).await? {
-            let known = memberships::of(tx.vault.db()?, &change.chat, &decision.account).await?;
+        if let Some(decision) = membership::apply::of_change(tx, &change)? {
+            let known = memberships::of(tx.vault.db()?, &change.chat, &decision.account)?;
             if membership::rules::contradicts(&known.membership, &decision) {
                 let what =
                     if known.is_out() { "has been removed or has left" } else { "has been added again" };
                 let why =
                     format!("this person {what} since you asked; repeat the change if you still want it");
-                finish_change(tx, change.id, ChangeState::Refused, Some(&why)).await?;
+                finish_change(tx, change.id, ChangeState::Refused, Some(&why))?;
                 continue;
             }
             decisions.insert(change.id, decision);
@@ -345,57 +343,60 @@ fn packages_to_add(
     packages.iter().map(|(account, fit)| (*account, missing(fit))).collect()
 }
 
+/// The leaves of revoked devices, and those that a move replaces.
+type OutdatedLeaves = (BTreeMap<AccountId, Vec<u32>>, BTreeMap<AccountId, Replacement>);
+
 /// Returns the leaves of revoked devices and of members who have moved, for the accounts whose devices are to be updated.
-async fn outdated_leaves(
+fn outdated_leaves(
     tx: &mut ClientTx<'_>,
     id: &RoomId,
     wanted: &[ChangeRow],
-) -> Result<(BTreeMap<AccountId, Vec<u32>>, BTreeMap<AccountId, Replacement>), ClientError> {
+) -> Result<OutdatedLeaves, ClientError> {
     let (mut revoked, mut replaced) = (BTreeMap::new(), BTreeMap::new());
     let about = wanted.iter().filter(|row| matches!(row.change, RoomChange::Devices { .. }) && !row.carried);
     for account in about.filter_map(|row| row.account).collect::<BTreeSet<_>>() {
-        revoked.insert(account, devices::revoked_leaves(tx, id, &account).await?);
+        revoked.insert(account, devices::revoked_leaves(tx, id, &account)?);
         replaced.extend(
-            devices::compare(tx, id, &account).await?.and_then(|found| Some((account, found.replacement?))),
+            devices::compare(tx, id, &account)?.and_then(|found| Some((account, found.replacement?))),
         );
     }
     Ok((revoked, replaced))
 }
 
 /// Stores the results of the changes that need no commit.
-async fn record_results(tx: &mut ClientTx<'_>, id: &RoomId, plan: &Plan) -> Result<(), ClientError> {
+fn record_results(tx: &mut ClientTx<'_>, id: &RoomId, plan: &Plan) -> Result<(), ClientError> {
     for change in &plan.done {
-        finish_change(tx, *change, ChangeState::Done, None).await?;
+        finish_change(tx, *change, ChangeState::Done, None)?;
     }
     for (change, why) in &plan.refused {
-        finish_change(tx, *change, ChangeState::Refused, Some(why)).await?;
+        finish_change(tx, *change, ChangeState::Refused, Some(why))?;
     }
     for change in &plan.behind {
-        changes::set_state(tx.vault.db()?, *change, ChangeState::Waiting, Some(BEHIND)).await?;
+        changes::set_state(tx.vault.db()?, *change, ChangeState::Waiting, Some(BEHIND))?;
     }
-    Ok(changes::prune(tx.vault.db()?, id).await?)
+    Ok(changes::prune(tx.vault.db()?, id)?)
 }
 
-async fn finish_change(
+fn finish_change(
     tx: &mut ClientTx<'_>,
     change: u64,
     state: ChangeState,
     why: Option<&str>,
 ) -> Result<(), ClientError> {
-    changes::set_state(tx.vault.db()?, change, state, why).await?;
-    let Some(row) = changes::by_id(tx.vault.db()?, change).await? else { return Ok(()) };
+    changes::set_state(tx.vault.db()?, change, state, why)?;
+    let Some(row) = changes::by_id(tx.vault.db()?, change)? else { return Ok(()) };
     if let (RoomChange::Add { .. } | RoomChange::Devices { .. }, Some(account)) = (&row.change, &row.account)
     {
-        key_package_claims::remove(tx.vault.db()?, Some(&row.room), account).await?;
+        key_package_claims::remove(tx.vault.db()?, Some(&row.room), account)?;
     }
-    rights::commits::finish_without(tx, &row).await?;
+    rights::commits::finish_without(tx, &row)?;
     if state == ChangeState::Done {
         if !row.automatic
-            && let Some(room) = room::by_id(tx.vault.db()?, &row.room).await?
+            && let Some(room) = room::by_id(tx.vault.db()?, &row.room)?
         {
-            membership::apply::decide_without_commit(tx, &room, row.id).await?;
+            membership::apply::decide_without_commit(tx, &room, row.id)?;
         }
-        team_rule::after_own_change(tx, &row).await?;
+        team_rule::after_own_change(tx, &row)?;
     }
     tx.emit(Event::Change(row.shown()));
     Ok(())
@@ -403,35 +404,34 @@ async fn finish_change(
 
 /// Handles a commit that MLS or the room policy rejects. Several changes are split into a commit
 /// each; a single change is refused.
-async fn reject_or_split(
+fn reject_or_split(
     tx: &mut ClientTx<'_>,
     id: &RoomId,
     plan: &Plan,
     error: &RoomError,
 ) -> Result<(), ClientError> {
-    record_results(tx, id, plan).await?;
+    record_results(tx, id, plan)?;
     // A claim that is not from a leaving member belongs to a change.
-    let nobody_leaves =
-        plan.contents.leaves.is_empty() || members::leaving(tx.vault.db()?, id).await?.is_empty();
+    let nobody_leaves = plan.contents.leaves.is_empty() || members::leaving(tx.vault.db()?, id)?.is_empty();
     match (&plan.taken[..], nobody_leaves) {
         (_, false) => {
             // Invalid leave claims must not block other changes. A member who still wants to leave
             // sends a new one.
             tracing::info!(room = %id, %error, "cannot commit a leave claim");
-            Ok(members::clear_leaving(tx.vault.db()?, id).await?)
+            Ok(members::clear_leaving(tx.vault.db()?, id)?)
         }
         ([], true) => {
             tracing::info!(room = %id, %error, "cannot renew the own leaf");
-            Ok(leaf_renewals::remove(tx.vault.db()?, id).await?)
+            Ok(leaf_renewals::remove(tx.vault.db()?, id)?)
         }
         ([one], true) => {
             let why = match error {
                 RoomError::Policy(rule) => plan::in_words(*rule),
                 error => error.to_string(),
             };
-            finish_change(tx, *one, ChangeState::Refused, Some(&why)).await
+            finish_change(tx, *one, ChangeState::Refused, Some(&why))
         }
-        (several, true) => Ok(changes::set_alone(tx.vault.db()?, several).await?),
+        (several, true) => Ok(changes::set_alone(tx.vault.db()?, several)?),
     }
 }
 
@@ -444,20 +444,19 @@ async fn handle_refusal(
     progress: &mut Progress,
 ) -> Result<bool, ClientError> {
     let mut tx = ClientTx::begin(context).await?;
-    own_commit::drop_own(&mut tx.vault, id).await?;
-    let deciding = changes::in_state(tx.vault.db()?, id, ChangeState::Deciding).await?;
+    own_commit::drop_own(&mut tx.vault, id)?;
+    let deciding = changes::in_state(tx.vault.db()?, id, ChangeState::Deciding)?;
     let no_ticket = lacks_ticket(error);
     // A restore has lost the room. The changes wait for its successor, or until this account's relay knows it again.
     let is_lost = matches!(error, ClientError::Refused { reason: Refusal::UnknownRoom, .. })
-        && room::by_id(tx.vault.db()?, id).await?.is_some_and(|room| room.is_group());
-    if is_lost && room::by_id(tx.vault.db()?, id).await?.is_some_and(|room| room.state == RoomState::Founding)
-    {
+        && room::by_id(tx.vault.db()?, id)?.is_some_and(|room| room.is_group());
+    if is_lost && room::by_id(tx.vault.db()?, id)?.is_some_and(|room| room.state == RoomState::Founding) {
         // Only active rooms were compared after the restore.
-        room::set_state(tx.vault.db()?, id, RoomState::Active, None).await?;
-        roster_checks::suspect(tx.vault.db()?, Some(id), tx.now).await?;
+        room::set_state(tx.vault.db()?, id, RoomState::Active, None)?;
+        roster_checks::suspect(tx.vault.db()?, Some(id), tx.now)?;
     }
-    if is_lost && let Some(room) = room::by_id(tx.vault.db()?, id).await? {
-        lost_hub::plan_successor(&mut tx, &room).await?;
+    if is_lost && let Some(room) = room::by_id(tx.vault.db()?, id)? {
+        lost_hub::plan_successor(&mut tx, &room)?;
     }
     // `attempts` also counts commits that lost to others, so it limits only this kind of refusal.
     let is_final = !no_ticket || deciding.iter().any(|change| change.attempts + 1 >= MAX_ATTEMPTS);
@@ -466,7 +465,7 @@ async fn handle_refusal(
         let adds = matches!(change.change, RoomChange::Add { .. } | RoomChange::Devices { .. });
         if let (true, true, Some(account)) = (no_ticket, adds, &change.account) {
             // The commit may succeed with other key packages.
-            key_package_claims::remove(tx.vault.db()?, Some(id), account).await?;
+            key_package_claims::remove(tx.vault.db()?, Some(id), account)?;
         }
         if is_lost {
             postponed.push(change);
@@ -476,21 +475,21 @@ async fn handle_refusal(
         if is_final && deciding.len() == 1 {
             if let Some(account) = change.account.filter(|_| change.carried || no_ticket && adds) {
                 // The member may have moved since the claim, or the hub cannot reach their relay. Nobody else would invite them.
-                key_package_claims::remove(tx.vault.db()?, Some(id), &account).await?;
+                key_package_claims::remove(tx.vault.db()?, Some(id), &account)?;
                 postponed.push(change);
                 continue;
             }
-            finish_change(&mut tx, change.id, ChangeState::Refused, Some(&error.to_string())).await?;
+            finish_change(&mut tx, change.id, ChangeState::Refused, Some(&error.to_string()))?;
         }
     }
     let now = tx.now;
-    changes::requeue(tx.vault.db()?, id, now, is_final).await?;
+    changes::requeue(tx.vault.db()?, id, now, is_final)?;
     for change in &postponed {
         let due = now.after(prepare_change::delay_of(change, now));
-        changes::delay(tx.vault.db()?, change.id, due, &error.to_string()).await?;
+        changes::delay(tx.vault.db()?, change.id, due, &error.to_string())?;
     }
     if deciding.is_empty() {
-        members::clear_leaving(tx.vault.db()?, id).await?;
+        members::clear_leaving(tx.vault.db()?, id)?;
     }
     progress.events.extend(tx.commit().await?.0);
     Ok(!postponed.is_empty())
@@ -499,16 +498,15 @@ async fn handle_refusal(
 /// Activates a room that was created here, once its first members have joined or if there are none.
 async fn activate_if_ready(context: &Context, id: &RoomId) -> Result<(), ClientError> {
     let mut tx = ClientTx::begin(context).await?;
-    let founding =
-        room::by_id(tx.vault.db()?, id).await?.is_some_and(|room| room.state == RoomState::Founding);
+    let founding = room::by_id(tx.vault.db()?, id)?.is_some_and(|room| room.state == RoomState::Founding);
     let mut expected = false;
     for state in [ChangeState::Waiting, ChangeState::Deciding] {
-        let wanted = changes::in_state(tx.vault.db()?, id, state).await?;
+        let wanted = changes::in_state(tx.vault.db()?, id, state)?;
         expected |= wanted.iter().any(|change| matches!(change.change, RoomChange::Add { .. }));
     }
     if founding && !expected {
-        room::set_state(tx.vault.db()?, id, RoomState::Active, None).await?;
-        devices::reconcile(&mut tx, id, &context.owner.account.id(), Urgency::Now).await?;
+        room::set_state(tx.vault.db()?, id, RoomState::Active, None)?;
+        devices::reconcile(&mut tx, id, &context.owner.account.id(), Urgency::Now)?;
     }
     if tx.commit().await?.1 {
         context.signals.want_work();

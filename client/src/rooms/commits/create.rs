@@ -29,30 +29,27 @@ use crate::vault::rooms::{changes, room};
 ///
 /// # Errors
 /// Name or description are too long, or the kind is neither group nor announcement room.
-pub(crate) async fn create(
-    tx: &mut ClientTx<'_>,
-    wanted: &NewRoom,
-) -> Result<(RoomId, Vec<u64>), ClientError> {
+pub(crate) fn create(tx: &mut ClientTx<'_>, wanted: &NewRoom) -> Result<(RoomId, Vec<u64>), ClientError> {
     if !matches!(wanted.kind, RoomKind::Group | RoomKind::Announcement) {
         return Err(RoomFault::NotAGroup(wanted.kind).into());
     }
     profile::check(&wanted.name, &wanted.description, None)?;
     let (own, now) = (tx.owner.account.id(), tx.now);
     let id = RoomId::new(rand::random());
-    create_local(tx, id, wanted.kind, wanted.suite, |hub| RoomContext::group(wanted.kind, hub, own)).await?;
-    profile::change(tx, &id, &wanted.name, &wanted.description, None, false).await?;
+    create_local(tx, id, wanted.kind, wanted.suite, |hub| RoomContext::group(wanted.kind, hub, own))?;
+    profile::change(tx, &id, &wanted.name, &wanted.description, None, false)?;
     // One commit adds the account's other devices together with the first members.
-    devices::reconcile(tx, &id, &own, Urgency::Now).await?;
+    devices::reconcile(tx, &id, &own, Urgency::Now)?;
     let mut invited = Vec::new();
     for alias in &wanted.members {
         let change = RoomChange::Add { alias: alias.clone() };
-        invited.push(changes::insert(tx.vault.db()?, &id, &change, None, now).await?);
+        invited.push(changes::insert(tx.vault.db()?, &id, &change, None, now)?);
     }
     Ok((id, invited))
 }
 
 /// Creates a room whose only member is this device. Its hub is the own relay.
-pub(crate) async fn create_local(
+pub(crate) fn create_local(
     tx: &mut ClientTx<'_>,
     id: RoomId,
     kind: RoomKind,
@@ -61,7 +58,7 @@ pub(crate) async fn create_local(
 ) -> Result<(), ClientError> {
     let (owner, now) = (tx.owner, tx.now);
     let domain = &owner.alias.domain;
-    let hub = verification::pinned_relay(tx.vault.db()?, domain).await?;
+    let hub = verification::pinned_relay(tx.vault.db()?, domain)?;
     let hub = hub.ok_or_else(|| {
         failed("create a room", &format!("the manifest of {domain} is missing: sync first"))
     })?;
@@ -85,9 +82,9 @@ pub(crate) async fn create_local(
         reason: None,
     };
     tx.vault.put_room(room);
-    room::insert(tx.vault.db()?, &row, now).await?;
-    room::insert_unpublished(tx.vault.db()?, &id, &group_info).await?;
-    after_commit::record(tx, &id).await
+    room::insert(tx.vault.db()?, &row, now)?;
+    room::insert_unpublished(tx.vault.db()?, &id, &group_info)?;
+    after_commit::record(tx, &id)
 }
 
 /// Publishes the room to its hub. Repeating this has no effect.

@@ -40,7 +40,7 @@ enum DecisionCheck {
 }
 
 /// Processes a commit with its decision.
-pub(crate) async fn take(
+pub(crate) fn take(
     tx: &mut ClientTx<'_>,
     room: &mut RoomRow,
     delivery: &DecidedDelivery,
@@ -56,9 +56,9 @@ pub(crate) async fn take(
         return Ok(ItemOutcome::Later);
     }
     if decision.epoch == room.epoch {
-        match check(tx, room, &delivery.decided, &decision).await? {
+        match check(tx, room, &delivery.decided, &decision)? {
             DecisionCheck::Good => {
-                if apply(tx, room, &delivery.decided, &decision).await? == ItemOutcome::Later {
+                if apply(tx, room, &delivery.decided, &decision)? == ItemOutcome::Later {
                     return Ok(ItemOutcome::Later);
                 }
             }
@@ -74,7 +74,7 @@ pub(crate) async fn take(
             }
         }
     }
-    expect_epoch_ends(tx, room, decision.epoch, &delivery.relays).await?;
+    expect_epoch_ends(tx, room, decision.epoch, &delivery.relays)?;
     Ok(ItemOutcome::Done)
 }
 
@@ -83,13 +83,13 @@ pub(crate) fn is_hub(manifest: &Verified<Manifest>, hub: &RelayRef) -> bool {
     manifest.domain == hub.domain && lineage(manifest) == hub.lineage
 }
 
-async fn check(
+fn check(
     tx: &mut ClientTx<'_>,
     room: &RoomRow,
     decided: &Decided,
     decision: &Decision,
 ) -> Result<DecisionCheck, ClientError> {
-    let Some(manifest) = verification::pinned_relay(tx.vault.db()?, &room.hub).await? else {
+    let Some(manifest) = verification::pinned_relay(tx.vault.db()?, &room.hub)? else {
         return Ok(DecisionCheck::NeedsManifest);
     };
     let (state, _) = tx.vault.room(&room.room)?;
@@ -105,7 +105,7 @@ async fn check(
             format!("it names manifest {}, but the previous one named {}", decision.manifest, room.manifest);
         return Ok(DecisionCheck::Bad(why));
     }
-    Ok(match manifest_chain::check_decision(tx.vault.db()?, &manifest, decided).await? {
+    Ok(match manifest_chain::check_decision(tx.vault.db()?, &manifest, decided)? {
         SignatureCheck::Holds(decision) if decision.room == room.room => DecisionCheck::Good,
         SignatureCheck::Holds(_) => DecisionCheck::Bad("it is for another room".to_owned()),
         SignatureCheck::NeedsManifest => DecisionCheck::NeedsManifest,
@@ -115,20 +115,20 @@ async fn check(
 
 /// Applies a checked decision. Returns [`ItemOutcome::Later`] if the commit adds a device that is not yet
 /// known to belong to its account.
-async fn apply(
+fn apply(
     tx: &mut ClientTx<'_>,
     room: &mut RoomRow,
     decided: &Decided,
     decision: &Decision,
 ) -> Result<ItemOutcome, ClientError> {
-    let own = own_commits::of_room(tx.vault.db()?, &room.room).await?;
+    let own = own_commits::of_room(tx.vault.db()?, &room.room)?;
     let is_own = own.as_ref().is_some_and(|own| own.hash == decision.commit);
     // The own commit is the one by which this device rejoins the room.
     let is_back = is_own && room.state == RoomState::Broken;
-    let remembered = if is_back { Some(RoomSnapshot::remembered(tx, room).await?) } else { None };
+    let remembered = if is_back { Some(RoomSnapshot::remembered(tx, room)?) } else { None };
     let (state, _) = tx.vault.room(&room.room)?;
     let before = remembered.unwrap_or_else(|| RoomSnapshot::of(state, own.is_some()));
-    let change = match merge(tx, room, decided, is_own).await? {
+    let change = match merge(tx, room, decided, is_own)? {
         MergeOutcome::Done(change) => *change,
         MergeOutcome::Later => {
             tx.work = true;
@@ -140,50 +140,50 @@ async fn apply(
                  new room, at another relay if you can",
                 room.hub
             );
-            return desync::mark_broken(tx, room, &why).await.map(|()| ItemOutcome::Done);
+            return desync::mark_broken(tx, room, &why).map(|()| ItemOutcome::Done);
         }
         MergeOutcome::Lost(error) => {
             let why = format!("this device cannot follow the room into its next epoch: {error}");
-            return desync::mark_desynced(tx, room, &why).await.map(|()| ItemOutcome::Done);
+            return desync::mark_desynced(tx, room, &why).map(|()| ItemOutcome::Done);
         }
     };
     let epoch = tx.vault.room(&room.room)?.0.epoch();
     if own.is_some() {
-        own_commits::remove(tx.vault.db()?, &room.room).await?;
+        own_commits::remove(tx.vault.db()?, &room.room)?;
     }
-    room::set_epoch(tx.vault.db()?, &room.room, epoch, decision.manifest).await?;
+    room::set_epoch(tx.vault.db()?, &room.room, epoch, decision.manifest)?;
     (room.epoch, room.manifest) = (epoch, decision.manifest);
-    roster_checks::log_commit(tx.vault.db()?, &room.room, decision.epoch, &decision.commit).await?;
+    roster_checks::log_commit(tx.vault.db()?, &room.room, decision.epoch, &decision.commit)?;
     let ended = decision.time.map_or(tx.now, |time| time.min(tx.now));
-    epochs::set_past(tx.vault.db()?, &room.room, decision.epoch, ended).await?;
+    epochs::set_past(tx.vault.db()?, &room.room, decision.epoch, ended)?;
     if is_back {
-        room::set_rejoined(tx.vault.db()?, &room.room, epoch).await?;
-        lost_states::remove(tx.vault.db()?, &room.room).await?;
+        room::set_rejoined(tx.vault.db()?, &room.room, epoch)?;
+        lost_states::remove(tx.vault.db()?, &room.room)?;
         (room.state, room.first_epoch, room.reason) = (RoomState::Active, epoch, None);
         if room.is_group() {
             // The device could not read the markers of the epochs that it has skipped.
-            sent_counts::want_marker(tx.vault.db()?, &room.room, Marker::Asking).await?;
+            sent_counts::want_marker(tx.vault.db()?, &room.room, Marker::Asking)?;
         }
     }
     let founded = is_own && room.state == RoomState::Founding;
     if founded {
-        room::set_state(tx.vault.db()?, &room.room, RoomState::Active, None).await?;
+        room::set_state(tx.vault.db()?, &room.room, RoomState::Active, None)?;
         room.state = RoomState::Active;
         if let Some(peer) = &room.peer {
-            direct_rooms::remove(tx.vault.db()?, peer).await?;
-            key_package_claims::remove(tx.vault.db()?, None, peer).await?;
+            direct_rooms::remove(tx.vault.db()?, peer)?;
+            key_package_claims::remove(tx.vault.db()?, None, peer)?;
         }
     }
-    after_commit::handle(tx, room, before, &change, is_own, EventTime::Decided(decision.time)).await?;
+    after_commit::handle(tx, room, before, &change, is_own, EventTime::Decided(decision.time))?;
     if let Committer::Member(by) = &change.committer {
-        Box::pin(returns::take_commit(tx, room, by, ended)).await?;
+        returns::take_commit(tx, room, by, ended)?;
     }
     if founded {
         let own = tx.owner.account.id();
-        key_package_claims::remove(tx.vault.db()?, Some(&room.room), &own).await?;
-        devices::reconcile(tx, &room.room, &own, Urgency::Now).await?;
+        key_package_claims::remove(tx.vault.db()?, Some(&room.room), &own)?;
+        devices::reconcile(tx, &room.room, &own, Urgency::Now)?;
     }
-    emit_room_changed(tx, room).await.map(|()| ItemOutcome::Done)
+    emit_room_changed(tx, room).map(|()| ItemOutcome::Done)
 }
 
 /// Result of merging a decided commit.
@@ -198,7 +198,7 @@ enum MergeOutcome {
 }
 
 /// Merges a decided commit, if all devices that it adds belong to their accounts.
-async fn merge(
+fn merge(
     tx: &mut ClientTx<'_>,
     room: &RoomRow,
     decided: &Decided,
@@ -225,7 +225,7 @@ async fn merge(
         if unproven.is_empty() {
             return Ok(merged.map_or_else(MergeOutcome::Lost, |change| MergeOutcome::Done(Box::new(change))));
         }
-        match device_checks::check_added(tx, &mut proven, &unproven).await? {
+        match device_checks::check_added(tx, &mut proven, &unproven)? {
             Ownership::Confirmed => {}
             Ownership::Unknown => return Ok(MergeOutcome::Later),
             Ownership::Foreign(who) => return Ok(MergeOutcome::Foreign(who)),
@@ -235,7 +235,7 @@ async fn merge(
 
 /// Merges an own commit with the decision from the hub's answer, after the usual checks. Returns
 /// [`ItemOutcome::Later`] if the stored manifest of the hub is too old.
-pub(crate) async fn take_own(
+pub(crate) fn take_own(
     tx: &mut ClientTx<'_>,
     room: &mut RoomRow,
     decided: &Decided,
@@ -244,8 +244,8 @@ pub(crate) async fn take_own(
     if decision.epoch < room.epoch {
         return Ok(ItemOutcome::Done);
     }
-    match check(tx, room, decided, &decision).await? {
-        DecisionCheck::Good if decision.epoch == room.epoch => apply(tx, room, decided, &decision).await,
+    match check(tx, room, decided, &decision)? {
+        DecisionCheck::Good if decision.epoch == room.epoch => apply(tx, room, decided, &decision),
         DecisionCheck::Good => {
             Err(invalid_decision(room, "it is for an epoch that the room has not reached"))
         }
@@ -259,35 +259,35 @@ fn invalid_decision(room: &RoomRow, why: &str) -> ClientError {
 }
 
 /// Records that a relay has sent its last message of an epoch.
-pub(crate) async fn epoch_end(
+pub(crate) fn epoch_end(
     tx: &mut ClientTx<'_>,
     room: &RoomRow,
     end: &EpochEndDelivery,
 ) -> Result<ItemOutcome, ClientError> {
     if end.epoch >= room.first_epoch {
-        epochs::set_ended(tx.vault.db()?, &room.room, end.epoch, &end.origin).await?;
-        forget_ended_epoch(tx, room, end.epoch).await?;
+        epochs::set_ended(tx.vault.db()?, &room.room, end.epoch, &end.origin)?;
+        forget_ended_epoch(tx, room, end.epoch)?;
     }
     Ok(ItemOutcome::Done)
 }
 
-async fn expect_epoch_ends(
+fn expect_epoch_ends(
     tx: &mut ClientTx<'_>,
     room: &RoomRow,
     epoch: Epoch,
     relays: &[Domain],
 ) -> Result<(), ClientError> {
     if epoch >= room.first_epoch && (epoch < room.epoch || room.is_over()) {
-        epochs::expect(tx.vault.db()?, &room.room, epoch, relays).await?;
-        forget_ended_epoch(tx, room, epoch).await?;
+        epochs::expect(tx.vault.db()?, &room.room, epoch, relays)?;
+        forget_ended_epoch(tx, room, epoch)?;
     }
     Ok(())
 }
 
 /// Deletes the secrets of a past epoch once no relay sends messages of it.
-async fn forget_ended_epoch(tx: &mut ClientTx<'_>, room: &RoomRow, epoch: Epoch) -> Result<(), ClientError> {
+fn forget_ended_epoch(tx: &mut ClientTx<'_>, room: &RoomRow, epoch: Epoch) -> Result<(), ClientError> {
     let removed = room.is_over() && epoch == room.epoch;
-    if (removed || epoch < room.epoch) && epochs::take_if_ended(tx.vault.db()?, &room.room, epoch).await? {
+    if (removed || epoch < room.epoch) && epochs::take_if_ended(tx.vault.db()?, &room.room, epoch)? {
         if removed {
             // No more items arrive for this room.
             return tx.vault.delete_room(&room.room);

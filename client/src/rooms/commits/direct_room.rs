@@ -52,7 +52,7 @@ pub(crate) async fn provide(context: &Context, alias: &Alias) -> Result<DirectRo
 pub(crate) async fn renew(context: &Context, known: KnownAccount) -> Result<DirectRoomOutcome, ClientError> {
     let peer = known.account.id();
     let is_current = *known.account.home() == known.alias.domain
-        && direct_rooms::find(context.vault.read().await?.db()?, &peer).await?.is_none()
+        && direct_rooms::find(context.vault.read().await?.db()?, &peer)?.is_none()
         && key_packages::confirm_devices(context, &ClaimTarget::all(&known), None, DEFAULT_SUITE).await?;
     let known = if is_current { known } else { verification::look_up(context, &known.alias).await? };
     let outcome = Box::pin(provide_with(context, known)).await?;
@@ -108,7 +108,7 @@ async fn provide_with(context: &Context, known: KnownAccount) -> Result<DirectRo
 
 /// Sends pending commits again, because an answer may have been lost.
 pub(crate) async fn resume(context: &Context) -> Result<Vec<Event>, ClientError> {
-    let waiting = own_commits::of_foundings(context.vault.read().await?.db()?).await?;
+    let waiting = own_commits::of_foundings(context.vault.read().await?.db()?)?;
     let mut events = Vec::new();
     for (peer, commit) in waiting {
         let Some(_founder) = context.founders.enter(peer) else { continue };
@@ -131,20 +131,20 @@ pub(crate) async fn resume(context: &Context) -> Result<Vec<Event>, ClientError>
 pub(crate) async fn begin(context: &Context, known: &KnownAccount) -> Result<bool, ClientError> {
     let peer = known.account.id();
     let mut tx = context.vault.begin().await?;
-    if let Err(error) = verification::update_contact(tx.db()?, known).await {
+    if let Err(error) = verification::update_contact(tx.db()?, known) {
         // The record of an alias that now belongs to another account is kept.
         tx.commit().await?;
         return Err(error);
     }
-    contacts::consent(tx.db()?, &peer).await?;
-    let needed = if is_invited(&mut tx, known).await? {
-        requests::answer(tx.db()?, &peer, Answer::Accepted).await?;
+    contacts::consent(tx.db()?, &peer)?;
+    let needed = if is_invited(&mut tx, known)? {
+        requests::answer(tx.db()?, &peer, Answer::Accepted)?;
         context.signals.want_work();
         false
-    } else if room::direct(tx.db()?, &peer).await?.is_some() {
+    } else if room::direct(tx.db()?, &peer)?.is_some() {
         false
     } else {
-        direct_rooms::begin(tx.db()?, &peer).await?;
+        direct_rooms::begin(tx.db()?, &peer)?;
         true
     };
     tx.commit().await?;
@@ -152,7 +152,7 @@ pub(crate) async fn begin(context: &Context, known: &KnownAccount) -> Result<boo
 }
 
 async fn founding(context: &Context, peer: &AccountId) -> Result<PendingDirectRoom, ClientError> {
-    let founding = direct_rooms::find(context.vault.read().await?.db()?, peer).await?;
+    let founding = direct_rooms::find(context.vault.read().await?.db()?, peer)?;
     Ok(founding
         .ok_or_else(|| VaultError::Content("the record of a new direct room is missing".to_owned()))?)
 }
@@ -167,7 +167,7 @@ async fn claim_packages(
 ) -> Result<(Suite, Vec<CheckedKeyPackage>), ClientError> {
     let (asked, account) = (ClaimTarget::all(known), &known.account);
     if let Some((room, _)) = &founding.room {
-        let made = room::by_id(context.vault.read().await?.db()?, room).await?;
+        let made = room::by_id(context.vault.read().await?.db()?, room)?;
         let suite = made.map_or(DEFAULT_SUITE, |room| room.suite);
         let packages = key_packages::claim(context, &asked, None, suite).await?;
         return Ok((suite, check_key_packages(&packages, account, suite)));
@@ -220,8 +220,8 @@ pub(crate) async fn found(
         manifest: ManifestSeq(0),
         reason: None,
     };
-    room::insert(tx.db()?, &row, now).await?;
-    direct_rooms::set_room(tx.db()?, peer, &id, &group_info).await?;
+    room::insert(tx.db()?, &row, now)?;
+    direct_rooms::set_room(tx.db()?, peer, &id, &group_info)?;
     tx.put_room(room);
     tx.commit().await?;
     Ok(id)
@@ -260,7 +260,7 @@ async fn publish(context: &Context, peer: &AccountId) -> Result<(), ClientError>
     }
     create::publish(context, &room, group_info).await?;
     let mut tx = context.vault.begin().await?;
-    direct_rooms::set_founded(tx.db()?, peer, true).await?;
+    direct_rooms::set_founded(tx.db()?, peer, true)?;
     Ok(tx.commit().await?)
 }
 
@@ -271,7 +271,7 @@ pub(crate) async fn invite(
     fit: &[CheckedKeyPackage],
 ) -> Result<OwnCommit, ClientError> {
     let mut tx = context.vault.begin().await?;
-    if let Some(commit) = own_commits::of_room(tx.db()?, id).await? {
+    if let Some(commit) = own_commits::of_room(tx.db()?, id)? {
         // Nothing was changed. But a transaction that is dropped forces the next one to reload the
         // MLS state.
         tx.commit().await?;
@@ -283,7 +283,7 @@ pub(crate) async fn invite(
     let contents = CommitContents { adds: packages, renew: !room.has_renewed(), ..CommitContents::default() };
     let proposed =
         room.propose(keys, &contents).map_err(|error| failed("invite them to the room", &error))?;
-    let commit = own_commit::store(&mut tx, &context.owner, id, proposed, fit).await?;
+    let commit = own_commit::store(&mut tx, &context.owner, id, proposed, fit)?;
     tx.commit().await?;
     Ok(commit)
 }
@@ -297,18 +297,18 @@ async fn handle_refusal(
     refused: ClientError,
 ) -> Result<DirectRoomOutcome, ClientError> {
     let mut tx = context.vault.begin().await?;
-    own_commit::drop_own(&mut tx, id).await?;
-    key_package_claims::remove(tx.db()?, None, peer).await?;
+    own_commit::drop_own(&mut tx, id)?;
+    key_package_claims::remove(tx.db()?, None, peer)?;
     if matches!(refused, ClientError::Refused { reason: Refusal::UnknownRoom, .. }) {
         tracing::info!(room = %id, "the relay has lost a new room, so it is published again");
-        direct_rooms::set_founded(tx.db()?, peer, false).await?;
+        direct_rooms::set_founded(tx.db()?, peer, false)?;
     }
     let attempts = attempts + 1;
     let is_last = attempts >= MAX_ATTEMPTS;
     // Their relay may only be too busy to answer the hub.
     let is_final = is_last && !lacks_ticket(&refused);
     // The next message to this person starts over.
-    direct_rooms::set_attempts(tx.db()?, peer, if is_final { 0 } else { attempts }).await?;
+    direct_rooms::set_attempts(tx.db()?, peer, if is_final { 0 } else { attempts })?;
     tx.commit().await?;
     if is_final {
         return Err(refused);

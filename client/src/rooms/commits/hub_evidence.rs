@@ -17,19 +17,18 @@ use crate::vault::rooms::{contexts, lost_states};
 
 /// Processes evidence that the own relay has found. It counts only if the hub signed both
 /// decisions.
-pub(crate) async fn take(
+pub(crate) fn take(
     tx: &mut ClientTx<'_>,
     room: &mut RoomRow,
     told: &ContradictionDelivery,
 ) -> Result<ItemOutcome, ClientError> {
     // If this device is about to rejoin the room, it would send messages there again.
-    let given_up =
-        room.state == RoomState::Broken && !lost_states::is_wanted(tx.vault.db()?, &room.room).await?;
+    let given_up = room.state == RoomState::Broken && !lost_states::is_wanted(tx.vault.db()?, &room.room)?;
     if room.is_over() || given_up {
         return Ok(ItemOutcome::Done);
     }
-    let hub = verification::pinned_relay(tx.vault.db()?, &room.hub).await?;
-    let leader = match contexts::at(tx.vault.db()?, &room.room, room.epoch).await? {
+    let hub = verification::pinned_relay(tx.vault.db()?, &room.hub)?;
+    let leader = match contexts::at(tx.vault.db()?, &room.room, room.epoch)? {
         Some(agreed) => agreed.ordering.leader,
         None => tx.vault.room(&room.room)?.0.context().ordering.leader.clone(),
     };
@@ -39,7 +38,7 @@ pub(crate) async fn take(
     };
     let mut signed = Vec::with_capacity(2);
     for decided in [&told.followed, &told.other] {
-        match manifest_chain::check_decision(tx.vault.db()?, &hub, decided).await? {
+        match manifest_chain::check_decision(tx.vault.db()?, &hub, decided)? {
             SignatureCheck::Holds(decision) => signed.push(*decision),
             SignatureCheck::NeedsManifest => {
                 tx.work = true;
@@ -60,7 +59,7 @@ pub(crate) async fn take(
              here; go on in a new room, at another relay if you can",
             room.hub
         );
-        desync::mark_broken(tx, room, &why).await?;
+        desync::mark_broken(tx, room, &why)?;
     }
     Ok(ItemOutcome::Done)
 }

@@ -14,11 +14,11 @@ use posthouse_spec::client::http::{Base64, ClaimRequest, ClaimResponse};
 use posthouse_spec::room::Suite;
 use posthouse_spec::{AccountId, DeviceId, Domain, Incarnation, RoomId, Signed};
 use reqwest::Method;
+use rusqlite::Connection;
 
 use crate::context::Context;
 use crate::error::{ClientError, VaultError};
 use crate::vault::account::owner::Owner;
-use crate::vault::db::sql::SqliteConnection;
 use crate::vault::people::{account_news, revocations};
 use crate::vault::rooms::{awaited_members, key_package_claims, room, successors};
 
@@ -115,7 +115,7 @@ pub(crate) async fn claim(
 ) -> Result<ClaimedKeyPackages, ClientError> {
     let (owner, now) = (&context.owner, context.relay.time().await);
     let account = asked.account.id();
-    let before = key_package_claims::find(context.vault.read().await?.db()?, room, &account).await?;
+    let before = key_package_claims::find(context.vault.read().await?.db()?, room, &account)?;
     let claim: Signed<KeyClaim> = match before {
         Some(before)
             if now.abs_diff(before.made) < CLAIM_LIFETIME_MS
@@ -129,7 +129,7 @@ pub(crate) async fn claim(
         _ => {
             let only = asked.only.clone().map(List::new).transpose();
             let only = only.map_err(|fault| VaultError::Content(format!("too many devices: {fault}")))?;
-            let continues = continues(context.vault.read().await?.db()?, room, &account).await?;
+            let continues = continues(context.vault.read().await?.db()?, room, &account)?;
             let claim = owner.device.sign(&KeyClaim {
                 claimant: owner.account.id(),
                 device: owner.device.device_id(),
@@ -143,7 +143,7 @@ pub(crate) async fn claim(
                 continues,
             });
             let mut tx = context.vault.begin().await?;
-            key_package_claims::put(tx.db()?, room, &account, &claim, now).await?;
+            key_package_claims::put(tx.db()?, room, &account, &claim, now)?;
             tx.commit().await?;
             claim
         }
@@ -161,12 +161,12 @@ pub(crate) async fn claim(
         .read()
         .map_err(|fault| context.relay.wrong(&doing, &format!("the key packages: {fault}")))?;
     let mut tx = context.vault.begin().await?;
-    let revoked = revocations::devices(tx.db()?, &account).await?;
+    let revoked = revocations::devices(tx.db()?, &account)?;
     let packages = List::new(
         packages.into_vec().into_iter().filter(|package| !revoked.contains(&package.device)).collect(),
     )
     .unwrap_or_default();
-    key_package_claims::set_packages(tx.db()?, room, &account, &packages).await?;
+    key_package_claims::set_packages(tx.db()?, room, &account, &packages)?;
     tx.commit().await?;
     Ok(packages)
 }
@@ -180,7 +180,7 @@ pub(crate) async fn confirm_devices(
     suite: Suite,
 ) -> Result<bool, ClientError> {
     let account = asked.account;
-    if account_news::is_forked(context.vault.read().await?.db()?, account.id()).await? {
+    if account_news::is_forked(context.vault.read().await?.db()?, account.id())? {
         return Ok(false);
     }
     match claim(context, asked, room, suite).await {
@@ -204,29 +204,28 @@ pub(crate) async fn forget(
     account: &AccountId,
 ) -> Result<(), ClientError> {
     let mut tx = context.vault.begin().await?;
-    key_package_claims::remove(tx.db()?, room, account).await?;
+    key_package_claims::remove(tx.db()?, room, account)?;
     Ok(tx.commit().await?)
 }
 
 /// Returns which room a successor continues for an account: the last one in which that was.
-async fn continues(
-    db: &mut SqliteConnection,
+fn continues(
+    db: &Connection,
     room: Option<&RoomId>,
     account: &AccountId,
 ) -> Result<Option<Continues>, VaultError> {
     let Some(room) = room else { return Ok(None) };
-    let chat = room::chat_id(db, room).await?;
-    let recorded = successors::ancestors(db, room).await?;
-    let mut hearsay = successors::descent(db, room).await?;
+    let chat = room::chat_id(db, room)?;
+    let recorded = successors::ancestors(db, room)?;
+    let mut hearsay = successors::descent(db, room)?;
     let ancestors: Vec<_> = hearsay.iter().copied().take_while(|room| recorded.contains(room)).collect();
     // The claim backs the room as a successor of all ancestors that are not hearsay.
-    let entered =
-        [successors::followed_from(db, room).await?, successors::former_rooms(db, &chat).await?].concat();
+    let entered = [successors::followed_from(db, room)?, successors::former_rooms(db, &chat)?].concat();
     hearsay.retain(|room| !(ancestors.contains(room) && entered.contains(room)));
-    let previous = match successors::find(db, room).await? {
-        Some(succession) => awaited_members::find(db, &chat, account)
-            .await?
-            .map_or(succession.previous, |awaited| awaited.room),
+    let previous = match successors::find(db, room)? {
+        Some(succession) => {
+            awaited_members::find(db, &chat, account)?.map_or(succession.previous, |awaited| awaited.room)
+        }
         None if hearsay.is_empty() => return Ok(None),
         None => *room,
     };

@@ -19,15 +19,15 @@ const FOR_EACH_PAIR_MS: u64 = 50;
 const AGAIN_MS: u64 = 60_000;
 
 /// Schedules a renewal in a room with this number of leaves.
-pub(crate) async fn schedule(tx: &mut ClientTx<'_>, room: &RoomId, leaves: usize) -> Result<(), ClientError> {
+pub(crate) fn schedule(tx: &mut ClientTx<'_>, room: &RoomId, leaves: usize) -> Result<(), ClientError> {
     let due = tx.now.after(renewal_delay(leaves as u64, rand::random()));
-    Ok(leaf_renewals::put(tx.vault.db()?, room, due).await?)
+    Ok(leaf_renewals::put(tx.vault.db()?, room, due)?)
 }
 
 /// Postpones the next attempt, because one is being made.
-pub(crate) async fn postpone(tx: &mut ClientTx<'_>, room: &RoomId) -> Result<(), ClientError> {
+pub(crate) fn postpone(tx: &mut ClientTx<'_>, room: &RoomId) -> Result<(), ClientError> {
     let due: Millis = tx.now.after(AGAIN_MS);
-    Ok(leaf_renewals::put(tx.vault.db()?, room, due).await?)
+    Ok(leaf_renewals::put(tx.vault.db()?, room, due)?)
 }
 
 /// Returns the time within which a device that is online renews its leaf, milliseconds.

@@ -43,7 +43,7 @@ pub(crate) enum CommitOutcome {
 }
 
 /// Stores a new commit, with the Welcome for the devices that it adds.
-pub(crate) async fn store(
+pub(crate) fn store(
     tx: &mut Tx<'_>,
     owner: &Owner,
     room: &RoomId,
@@ -76,7 +76,7 @@ pub(crate) async fn store(
     };
     let (epoch, hash) = (proposed.epoch, proposed.hash);
     let commit = OwnCommit { room: *room, epoch, hash, upload, again: Millis::default() };
-    own_commits::put(tx.db()?, &commit).await?;
+    own_commits::put(tx.db()?, &commit)?;
     Ok(commit)
 }
 
@@ -95,7 +95,7 @@ pub(crate) async fn submit(context: &Context, commit: &OwnCommit) -> Result<Comm
                 let again =
                     clock::now().after(u64::try_from(SUPERSEDED_WAIT.as_millis()).unwrap_or_default());
                 let mut tx = context.vault.begin().await?;
-                own_commits::put_off(tx.db()?, &commit.room, again).await?;
+                own_commits::put_off(tx.db()?, &commit.room, again)?;
                 tx.commit().await?;
                 Ok(CommitOutcome::Superseded(error.to_string()))
             }
@@ -123,10 +123,10 @@ pub(crate) async fn finish(
     let mut asked = false;
     loop {
         let mut tx = ClientTx::begin(context).await?;
-        let row = room::by_id(tx.vault.db()?, id).await?;
+        let row = room::by_id(tx.vault.db()?, id)?;
         let mut row =
             row.ok_or_else(|| VaultError::Content("the room of an own commit is missing".to_owned()))?;
-        match decisions::take_own(&mut tx, &mut row, decided).await? {
+        match decisions::take_own(&mut tx, &mut row, decided)? {
             ItemOutcome::Done => {
                 let (events, work) = tx.commit().await?;
                 if work {
@@ -154,10 +154,10 @@ pub(crate) fn lacks_ticket(error: &ClientError) -> bool {
 }
 
 /// Drops an own commit that will never be decided.
-pub(crate) async fn drop_own(tx: &mut Tx<'_>, id: &RoomId) -> Result<(), ClientError> {
+pub(crate) fn drop_own(tx: &mut Tx<'_>, id: &RoomId) -> Result<(), ClientError> {
     let (room, keys) = tx.room(id)?;
     room.drop_own(keys).map_err(|error| failed("drop a change of a room", &error))?;
-    Ok(own_commits::remove(tx.db()?, id).await?)
+    Ok(own_commits::remove(tx.db()?, id)?)
 }
 
 /// Returns the error of a room operation that failed.

@@ -83,8 +83,7 @@ pub(crate) async fn resolve(
     room: &RoomRow,
     progress: &mut Progress,
 ) -> Result<PreparedChanges, ClientError> {
-    let wanted =
-        changes::in_state(context.vault.read().await?.db()?, &room.room, ChangeState::Waiting).await?;
+    let wanted = changes::in_state(context.vault.read().await?.db()?, &room.room, ChangeState::Waiting)?;
     let silent = &SilentRelays::default();
     let asked = wanted.into_iter().map(|change| async move {
         let found = prepare(context, room, &change, silent).await;
@@ -101,7 +100,7 @@ pub(crate) async fn resolve(
                 let now = clock::now();
                 let delay = delay_of(&change, now);
                 let mut tx = context.vault.begin().await?;
-                changes::delay(tx.db()?, change.id, now.after(delay), &why).await?;
+                changes::delay(tx.db()?, change.id, now.after(delay), &why)?;
                 tx.commit().await?;
                 set_reason(context, change, ChangeState::Waiting, why, progress).await?;
             }
@@ -146,7 +145,7 @@ async fn set_reason(
         return Ok(());
     }
     let mut tx = context.vault.begin().await?;
-    changes::set_state(tx.db()?, change.id, state, Some(&why)).await?;
+    changes::set_state(tx.db()?, change.id, state, Some(&why))?;
     tx.commit().await?;
     (change.state, change.reason) = (state, Some(why));
     progress.events.push(Event::Change(change.shown()));
@@ -198,7 +197,7 @@ async fn resolve_account(
     change: &ChangeRow,
     alias: &Alias,
 ) -> Result<Prepared, ClientError> {
-    let known = contacts::by_alias(context.vault.read().await?.db()?, alias).await?;
+    let known = contacts::by_alias(context.vault.read().await?.db()?, alias)?;
     let account = match known {
         Some(contact) => contact.account.id(),
         // An unknown alias cannot belong to a member of a room of this device.
@@ -208,7 +207,7 @@ async fn resolve_account(
         None => look_up(context, alias).await?.account.id(),
     };
     let mut tx = context.vault.begin().await?;
-    changes::set_account(tx.db()?, change.id, &account).await?;
+    changes::set_account(tx.db()?, change.id, &account)?;
     tx.commit().await?;
     Ok(Prepared::Ready)
 }
@@ -217,7 +216,7 @@ async fn resolve_account(
 async fn look_up(context: &Context, alias: &Alias) -> Result<KnownAccount, ClientError> {
     let known = verification::look_up(context, alias).await?;
     let mut tx = context.vault.begin().await?;
-    let recognised = verification::update_contact(tx.db()?, &known).await;
+    let recognised = verification::update_contact(tx.db()?, &known);
     // The record of an alias that now belongs to another account is kept.
     tx.commit().await?;
     recognised.map(|()| known)
@@ -231,7 +230,7 @@ async fn prepare_add(
     alias: &Alias,
 ) -> Result<Prepared, ClientError> {
     let own = context.owner.account.id();
-    let agreed = contexts::at(context.vault.read().await?.db()?, &room.room, room.epoch).await?;
+    let agreed = contexts::at(context.vault.read().await?.db()?, &room.room, room.epoch)?;
     if let Some(agreed) = agreed.filter(|agreed| agreed.role(&own) < agreed.policy.add) {
         let least = agreed.policy.add;
         let why = format!("only {least}s of the room may add people, and you are {}", agreed.role(&own));
@@ -253,14 +252,14 @@ async fn prepare_add(
         return Ok(Prepared::Waiting(why));
     }
     let mut tx = context.vault.begin().await?;
-    changes::set_account(tx.db()?, change.id, &account).await?;
+    changes::set_account(tx.db()?, change.id, &account)?;
     // Adding somebody by alias makes them a contact, but a retry does not: the user may have removed
     // the contact since. The change for an applicant who followed a link has the account from the start.
     if change.account.is_none() {
-        contacts::consent(tx.db()?, &account).await?;
+        contacts::consent(tx.db()?, &account)?;
     }
-    let there = members::find(tx.db()?, &room.room, &account).await?.is_some();
-    let agreed = contexts::at(tx.db()?, &room.room, room.epoch).await?;
+    let there = members::find(tx.db()?, &room.room, &account)?.is_some();
+    let agreed = contexts::at(tx.db()?, &room.room, room.epoch)?;
     tx.commit().await?;
     if agreed.as_ref().is_some_and(|agreed| agreed.role(&own) >= Role::Admin)
         && approve_move(context, room, &known.account).await?
@@ -269,7 +268,7 @@ async fn prepare_add(
     }
     if there
         && agreed.as_ref().is_some_and(|agreed| agreed.role(&own) < Role::Admin)
-        && movers::find(context.vault.read().await?.db()?, &room.room, &account).await?.held
+        && movers::find(context.vault.read().await?.db()?, &room.room, &account)?.held
     {
         return Ok(Prepared::Refused(
             "they have moved, and only an admin can add their new address".to_owned(),
@@ -297,7 +296,7 @@ async fn prepare_add(
 /// Takes an admin's addition of a member as the approval of their move. Returns whether an invitation to a successor waited for it.
 async fn approve_move(context: &Context, room: &RoomRow, account: &Account) -> Result<bool, ClientError> {
     let (id, mut tx) = (account.id(), ClientTx::begin(context).await?);
-    let mover = movers::find(tx.vault.db()?, &room.room, &id).await?;
+    let mover = movers::find(tx.vault.db()?, &room.room, &id)?;
     let is_new = account.homes().len() > 1 && mover.approved.as_ref() != Some(account.home());
     if is_new {
         movers::put(
@@ -305,11 +304,10 @@ async fn approve_move(context: &Context, room: &RoomRow, account: &Account) -> R
             &room.room,
             &id,
             &Mover { approved: Some(account.home().clone()), ..mover },
-        )
-        .await?;
-        devices::reconcile(&mut tx, &room.room, &id, Urgency::Now).await?;
+        )?;
+        devices::reconcile(&mut tx, &room.room, &id, Urgency::Now)?;
     }
-    let is_carried = changes::hasten_carried(tx.vault.db()?, &id).await?.contains(&room.room);
+    let is_carried = changes::hasten_carried(tx.vault.db()?, &id)?.contains(&room.room);
     tx.commit().await?;
     if is_new {
         context.signals.want_work();
@@ -332,14 +330,13 @@ async fn prepare_carried(
         return Ok(Prepared::TooEarly);
     }
     let mut tx = ClientTx::begin(context).await?;
-    let awaited = awaited_members::find(tx.vault.db()?, &room.chat, &id).await?.map(|awaited| awaited.home);
-    let of_team =
-        teams::member(tx.vault.db()?, &room.chat, &id, Tie::Wanted).await?.map(|member| member.team.0);
-    let is_there = members::find(tx.vault.db()?, &room.room, &id).await?.is_some();
-    let account = tx.account_of(&id).await?;
+    let awaited = awaited_members::find(tx.vault.db()?, &room.chat, &id)?.map(|awaited| awaited.home);
+    let of_team = teams::member(tx.vault.db()?, &room.chat, &id, Tie::Wanted)?.map(|member| member.team.0);
+    let is_there = members::find(tx.vault.db()?, &room.room, &id)?.is_some();
+    let account = tx.account_of(&id)?;
     let is_held = match (&account, &awaited) {
         (Some(account), Some(home)) if account.home() != home => {
-            moved_members::is_held(&mut tx, room, account).await?
+            moved_members::is_held(&mut tx, room, account)?
         }
         _ => false,
     };
@@ -401,13 +398,13 @@ async fn prepare_carried(
 
 /// Lets the sync process the deletion of an account that cannot be invited. It is announced only in the rooms that the account is in.
 async fn ask_if_deleted(context: &Context, account: &AccountId, home: &Domain) -> Result<(), ClientError> {
-    let is_known = deleted_accounts::find(context.vault.read().await?.db()?, account).await?.is_some();
+    let is_known = deleted_accounts::find(context.vault.read().await?.db()?, account)?.is_some();
     if !is_known
         && let Ok(Ok(found)) = timeout(FIRST_ANSWER, verification::find_account(context, account, home)).await
         && found.deleted.is_some()
     {
         let mut tx = context.vault.begin().await?;
-        wanted_chains::want(tx.db()?, account, home).await?;
+        wanted_chains::want(tx.db()?, account, home)?;
         tx.commit().await?;
         context.signals.want_work();
     }
@@ -468,7 +465,7 @@ async fn prepare_devices(
         return Ok(Prepared::TooEarly);
     };
     let mut tx = ClientTx::begin(context).await?;
-    let found = devices::compare(&mut tx, &room.room, &account).await?;
+    let found = devices::compare(&mut tx, &room.room, &account)?;
     tx.commit().await?;
     let may_return = clock::now().0.saturating_sub(change.created.0) < RETURN_MS;
     if may_return && found.as_ref().is_some_and(|found| found.awaits_chain && !found.is_represented) {
@@ -506,11 +503,11 @@ async fn claimed_account(
     account: &AccountId,
 ) -> Result<Option<KnownAccount>, ClientError> {
     let mut reader = context.vault.read().await?;
-    let claimed = key_package_claims::find(reader.db()?, Some(&room.room), account).await?;
+    let claimed = key_package_claims::find(reader.db()?, Some(&room.room), account)?;
     if claimed.is_none_or(|claimed| claimed.packages.is_none()) {
         return Ok(None);
     }
-    let contact = contacts::by_account(reader.db()?, account).await?;
+    let contact = contacts::by_account(reader.db()?, account)?;
     Ok(contact.map(|contact| KnownAccount {
         alias: alias.clone(),
         account: contact.account,

@@ -29,11 +29,11 @@ impl RoomSnapshot {
     }
 
     /// Returns the last state that this device saw before it could no longer follow the room.
-    pub(crate) async fn remembered(tx: &mut ClientTx<'_>, room: &RoomRow) -> Result<Self, ClientError> {
-        let context = contexts::at(tx.vault.db()?, &room.room, room.epoch).await?;
+    pub(crate) fn remembered(tx: &mut ClientTx<'_>, room: &RoomRow) -> Result<Self, ClientError> {
+        let context = contexts::at(tx.vault.db()?, &room.room, room.epoch)?;
         let (state, _) = tx.vault.room(&room.room)?;
         let now = Self::of(state, false);
-        let known = members::list(tx.vault.db()?, &room.room).await?;
+        let known = members::list(tx.vault.db()?, &room.room)?;
         // No members are stored for rooms that were joined by an early version. Then no change can
         // be found.
         let accounts = match known.is_empty() {

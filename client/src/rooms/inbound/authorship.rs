@@ -31,7 +31,7 @@ pub(crate) enum Authorship {
 }
 
 /// Judges a message by the best known chain of its sender's account.
-pub(crate) async fn of_message(
+pub(crate) fn of_message(
     tx: &mut ClientTx<'_>,
     message: &Unattributed,
     chain: Option<&Account>,
@@ -40,11 +40,11 @@ pub(crate) async fn of_message(
         return Ok(Authorship::Unlisted);
     };
     let is_at_home = *chain.home() == message.home;
-    if !is_at_home && !former_aliases::homes(tx.vault.db()?, chain).await?.contains(&message.home) {
+    if !is_at_home && !former_aliases::homes(tx.vault.db()?, chain)?.contains(&message.home) {
         return Ok(Authorship::Unlisted);
     }
     let (now, relay_time) = (tx.now, tx.time());
-    let Some(revocation) = revocations::find(tx.vault.db()?, chain, &message.device, now).await? else {
+    let Some(revocation) = revocations::find(tx.vault.db()?, chain, &message.device, now)? else {
         return Ok(Authorship::Confirmed);
     };
     let limit = revocation.noticed.after(if revocation.misused || !is_at_home { 0 } else { IN_TRANSIT_MS });

@@ -22,29 +22,29 @@ use crate::vault::rooms::{applicants, invite_links, joins, room};
 const MAX_APPLICANTS: u64 = 10_000;
 
 /// Processes a card.
-pub(crate) async fn take(tx: &mut ClientTx<'_>, card: &CardDelivery) -> Result<(), ClientError> {
+pub(crate) fn take(tx: &mut ClientTx<'_>, card: &CardDelivery) -> Result<(), ClientError> {
     match open_card(&tx.owner.seal, &card.sealed) {
-        Ok(Card::Moved(moved)) => return moved_accounts::take_moved(tx, &moved).await,
+        Ok(Card::Moved(moved)) => return moved_accounts::take_moved(tx, &moved),
         Ok(Card::Readmit(claim)) => {
-            leaving::take_answer(tx, &claim).await?;
-            return moved_accounts::take_readmit(tx, claim).await;
+            leaving::take_answer(tx, &claim)?;
+            return moved_accounts::take_readmit(tx, claim);
         }
-        Ok(Card::Leave(claim)) => return leaving::take_card(tx, claim).await,
+        Ok(Card::Leave(claim)) => return leaving::take_card(tx, claim),
         Ok(Card::Removal(removal)) => {
-            return membership::received_cards::take_card(tx, &removal, card.received).await;
+            return membership::received_cards::take_card(tx, &removal, card.received);
         }
         _ => {}
     }
-    for link in invite_links::all(tx.vault.db()?).await? {
+    for link in invite_links::all(tx.vault.db()?)? {
         match open_card(&link.secret, &card.sealed) {
-            Ok(Card::JoinAsk(ask)) => return take_join_request(tx, &link, &ask, card).await,
+            Ok(Card::JoinAsk(ask)) => return take_join_request(tx, &link, &ask, card),
             Ok(_) | Err(CardError::Malformed(_)) => return Ok(()),
             Err(CardError::Seal(_)) => {}
         }
     }
-    for join in joins::open(tx.vault.db()?).await? {
+    for join in joins::open(tx.vault.db()?)? {
         match open_card(&join.secret, &card.sealed) {
-            Ok(Card::JoinAnswer(answer)) => return take_answer(tx, join, answer.outcome).await,
+            Ok(Card::JoinAnswer(answer)) => return take_answer(tx, join, answer.outcome),
             Ok(_) | Err(CardError::Malformed(_)) => return Ok(()),
             Err(CardError::Seal(_)) => {}
         }
@@ -53,7 +53,7 @@ pub(crate) async fn take(tx: &mut ClientTx<'_>, card: &CardDelivery) -> Result<(
 }
 
 /// Stores an applicant. Alias and device are verified before they get an answer.
-async fn take_join_request(
+fn take_join_request(
     tx: &mut ClientTx<'_>,
     link: &LinkRow,
     signed: &Signed<JoinAsk>,
@@ -64,16 +64,16 @@ async fn take_join_request(
     if ask.link != link.secret.public() || ask.account == tx.owner.account.id() {
         return Ok(());
     }
-    let (_, standing) = contacts::alias_and_standing(tx.vault.db()?, &ask.account).await?;
+    let (_, standing) = contacts::alias_and_standing(tx.vault.db()?, &ask.account)?;
     if standing == contacts::Relationship::Blocked {
         return Ok(());
     }
-    let room = room::current_id(tx.vault.db()?, &link.room).await?;
-    let before = applicants::find(tx.vault.db()?, &room, &ask.account).await?;
+    let room = room::current_id(tx.vault.db()?, &link.room)?;
+    let before = applicants::find(tx.vault.db()?, &room, &ask.account)?;
     if before.as_ref().is_some_and(|before| before.asked >= ask.created) {
         return Ok(());
     }
-    if before.is_none() && applicants::count(tx.vault.db()?, &room).await? >= MAX_APPLICANTS {
+    if before.is_none() && applicants::count(tx.vault.db()?, &room)? >= MAX_APPLICANTS {
         let detail = "too many people ask to join a room: withdraw its links with `room unlink`";
         tx.notice("too-many-applicants", detail.to_owned(), Some(room));
         return Ok(());
@@ -90,19 +90,19 @@ async fn take_join_request(
         standing: ApplicantState::Unchecked,
         change: None,
     };
-    applicants::put(tx.vault.db()?, &applicant).await?;
+    applicants::put(tx.vault.db()?, &applicant)?;
     tx.work = true;
     Ok(())
 }
 
-async fn take_answer(tx: &mut ClientTx<'_>, join: JoinRow, outcome: JoinOutcome) -> Result<(), ClientError> {
+fn take_answer(tx: &mut ClientTx<'_>, join: JoinRow, outcome: JoinOutcome) -> Result<(), ClientError> {
     let state = match outcome {
         JoinOutcome::Waits => JoinState::Waiting,
         JoinOutcome::Admitted => JoinState::Admitted,
         _ => JoinState::Refused,
     };
     let answered = JoinRow { state, outcome: Some(outcome), reason: None, ..join };
-    joins::put(tx.vault.db()?, &answered).await?;
+    joins::put(tx.vault.db()?, &answered)?;
     tx.emit(Event::Join(answered.shown()));
     Ok(())
 }

@@ -28,48 +28,46 @@ use crate::vault::rooms::room::RoomRow;
 const MAX_EVENT_BYTES: usize = 48 * 1024;
 
 /// Checks the head that a message names against the known chain of its author.
-pub(crate) async fn take_head(
+pub(crate) fn take_head(
     tx: &mut ClientTx<'_>,
     message: &Unattributed,
     chain: &Account,
     head: Head,
 ) -> Result<(), ClientError> {
     if chain.contains(&head)
-        || account_news::unknown_head(tx.vault.db()?, &message.account)
-            .await?
+        || account_news::unknown_head(tx.vault.db()?, &message.account)?
             .is_some_and(|known| known.head == head)
     {
         return Ok(());
     }
     let unknown = UnknownHead { head, room: message.room, asked: false, withheld: false };
-    account_news::put_unknown_head(tx.vault.db()?, &message.account, &unknown).await?;
-    wanted_chains::want(tx.vault.db()?, &message.account, &message.home).await?;
+    account_news::put_unknown_head(tx.vault.db()?, &message.account, &unknown)?;
+    wanted_chains::want(tx.vault.db()?, &message.account, &message.home)?;
     tx.work = true;
     Ok(())
 }
 
 /// Asks an account's devices for a head that is still unknown after a look-up. `answered` says whether its relay has answered.
-pub(crate) async fn ask(
+pub(crate) fn ask(
     tx: &mut ClientTx<'_>,
     account: &AccountId,
     unknown: UnknownHead,
     answered: bool,
 ) -> Result<(), ClientError> {
-    let Some(chain) = tx.account_of(account).await?.filter(|chain| !chain.contains(&unknown.head)) else {
+    let Some(chain) = tx.account_of(account)?.filter(|chain| !chain.contains(&unknown.head)) else {
         return Ok(());
     };
     if !unknown.asked {
-        send(tx, &unknown.room, &chain).await?;
+        send(tx, &unknown.room, &chain)?;
     }
     Ok(account_news::put_unknown_head(
         tx.vault.db()?,
         account,
         &UnknownHead { asked: true, withheld: unknown.withheld || answered, ..unknown },
-    )
-    .await?)
+    )?)
 }
 
-async fn send(tx: &mut ClientTx<'_>, room: &RoomId, account: &Account) -> Result<(), ClientError> {
+fn send(tx: &mut ClientTx<'_>, room: &RoomId, account: &Account) -> Result<(), ClientError> {
     let mut bytes = 0;
     let fit = account.chain().iter().rev().take_while(|event| {
         bytes += event.as_bytes().len();
@@ -79,59 +77,58 @@ async fn send(tx: &mut ClientTx<'_>, room: &RoomId, account: &Account) -> Result
     let chain = List::new(account.chain()[first..].to_vec())
         .ok()
         .map(|events| ChainNews { account: account.id(), events });
-    tx.tell(room, &Unread { chain, ..Unread::default() }).await
+    tx.tell(room, &Unread { chain, ..Unread::default() })
 }
 
 /// Takes another device's view of a chain, if it is the better one.
-pub(crate) async fn take(tx: &mut ClientTx<'_>, room: &RoomRow, news: &ChainNews) -> Result<(), ClientError> {
+pub(crate) fn take(tx: &mut ClientTx<'_>, room: &RoomRow, news: &ChainNews) -> Result<(), ClientError> {
     let account = news.account;
-    if members::find(tx.vault.db()?, &room.room, &account).await?.is_none() {
+    if members::find(tx.vault.db()?, &room.room, &account)?.is_none() {
         return Ok(());
     }
-    let Some(known) = tx.account_of(&account).await? else { return Ok(()) };
+    let Some(known) = tx.account_of(&account)? else { return Ok(()) };
     let Some(told) = complete(&known, news) else { return Ok(()) };
     if account == tx.owner.account.id() {
-        chains::store_own(tx.vault.db()?, tx.owner, &told).await?;
+        chains::store_own(tx.vault.db()?, tx.owner, &told)?;
         // One answer serves all who have asked meanwhile.
         if matches!(known.prefer(&told), Preference::Older | Preference::PinnedWins)
-            && !is_answered(tx, &room.room).await?
+            && !is_answered(tx, &room.room)?
         {
-            send(tx, &room.room, &known).await?;
+            send(tx, &room.room, &known)?;
         }
-    } else if chains::store(tx.vault.db()?, &known, &told).await?.takes_other() {
+    } else if chains::store(tx.vault.db()?, &known, &told)?.takes_other() {
         let is_withheld = |unknown: UnknownHead| {
             unknown.withheld && !known.contains(&unknown.head) && told.contains(&unknown.head)
         };
         if told.home() != known.home() {
-            wanted_chains::want(tx.vault.db()?, &account, told.home()).await?;
+            wanted_chains::want(tx.vault.db()?, &account, told.home())?;
         } else if known.prefer(&told) == Preference::Extends
-            && account_news::unknown_head(tx.vault.db()?, &account).await?.is_some_and(is_withheld)
+            && account_news::unknown_head(tx.vault.db()?, &account)?.is_some_and(is_withheld)
         {
             account_news::warn(
                 tx.vault.db()?,
                 account,
                 ChatNotice::Withheld { account, relay: known.home().clone() },
-            )
-            .await?;
+            )?;
         }
     }
     if known.prefer(&told).takes_other() {
-        account_news::set_hearsay(tx.vault.db()?, &account).await?;
-        device_checks::follow(tx, &account).await?;
-        devices::follow(tx, &account, Urgency::Soon).await?;
+        account_news::set_hearsay(tx.vault.db()?, &account)?;
+        device_checks::follow(tx, &account)?;
+        devices::follow(tx, &account, Urgency::Soon)?;
     }
     tx.work = true;
     Ok(())
 }
 
 /// Checks whether this account's chain waits to be sent to a room.
-async fn is_answered(tx: &mut ClientTx<'_>, room: &RoomId) -> Result<bool, ClientError> {
+fn is_answered(tx: &mut ClientTx<'_>, room: &RoomId) -> Result<bool, ClientError> {
     let own = tx.owner.account.id();
     let tells_chain = |content: &Vec<u8>| {
         let unread = MimiContent::from_cbor(content).ok().and_then(|content| content.as_unread()?.ok());
         unread.and_then(|unread| unread.chain).is_some_and(|news| news.account == own)
     };
-    Ok(outbox::waiting_controls(tx.vault.db()?, room).await?.iter().any(tells_chain))
+    Ok(outbox::waiting_controls(tx.vault.db()?, room)?.iter().any(tells_chain))
 }
 
 /// Returns the chain that ends with the events of the news.

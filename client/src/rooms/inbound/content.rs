@@ -46,69 +46,68 @@ const REVOKED: &str = "a message of a device that its account has revoked; who w
 const OVERTAKEN: &str = "a message that arrived after its author had lost the right to write here";
 
 /// Takes an opened message: at once where its sender is known, and else when they are.
-pub(crate) async fn take(
+pub(crate) fn take(
     tx: &mut ClientTx<'_>,
     room: &mut RoomRow,
     message: Unattributed,
 ) -> Result<(), ClientError> {
-    let chain = tx.account_of(&message.account).await?;
-    let authorship = authorship::of_message(tx, &message, chain.as_deref()).await?;
+    let chain = tx.account_of(&message.account)?;
+    let authorship = authorship::of_message(tx, &message, chain.as_deref())?;
     let content = MimiContent::from_cbor(&message.content);
     // Before the author is judged: their device may be missing only from the chain that is known here.
     if let Ok(content) = &content {
         if let Some(Ok(Unread { chain: Some(news), .. })) = content.as_unread() {
-            if tx.note_control(&message).await?.is_some() {
-                chain_news::take(tx, room, &news).await?;
+            if tx.note_control(&message)?.is_some() {
+                chain_news::take(tx, room, &news)?;
             }
             return Ok(());
         }
         if let (Some(chain), Ok(Extras { head: Some(head), .. })) = (&chain, content.extras())
             && authorship != Authorship::Revoked
         {
-            chain_news::take_head(tx, &message, chain, head).await?;
+            chain_news::take_head(tx, &message, chain, head)?;
         }
     }
     if authorship == Authorship::Confirmed {
-        if suspensions::relay(tx.vault.db()?, &message.account).await?.as_ref() == Some(&message.home) {
+        if suspensions::relay(tx.vault.db()?, &message.account)?.as_ref() == Some(&message.home) {
             // A relay does not announce the end of a suspension.
-            wanted_chains::want(tx.vault.db()?, &message.account, &message.home).await?;
+            wanted_chains::want(tx.vault.db()?, &message.account, &message.home)?;
             tx.work = true;
         }
-        return store_or_postpone(tx, room, &message, content.ok()).await;
+        return store_or_postpone(tx, room, &message, content.ok());
     }
-    let (_, standing) = contacts::alias_and_standing(tx.vault.db()?, &message.account).await?;
+    let (_, standing) = contacts::alias_and_standing(tx.vault.db()?, &message.account)?;
     if standing == Relationship::Blocked {
         return Ok(());
     }
     if authorship == Authorship::Revoked {
-        return refuse(tx, room, &message, REVOKED).await;
+        return refuse(tx, room, &message, REVOKED);
     }
-    if unattributed::count(tx.vault.db()?, &room.room).await? >= MAX_UNATTRIBUTED {
+    if unattributed::count(tx.vault.db()?, &room.room)? >= MAX_UNATTRIBUTED {
         let reason =
             "too many messages of people wait whose account could not be fetched; ask for this one again";
-        return refuse(tx, room, &message, reason).await;
+        return refuse(tx, room, &message, reason);
     }
-    unattributed::push(tx.vault.db()?, &message).await?;
-    wanted_chains::want(tx.vault.db()?, &message.account, &message.home).await?;
+    unattributed::push(tx.vault.db()?, &message)?;
+    wanted_chains::want(tx.vault.db()?, &message.account, &message.home)?;
     tx.work = true;
     Ok(())
 }
 
 /// Takes what waited for an account's chain from the relay `home`: it is here now, or cannot be had, and `why` says so.
-pub(crate) async fn attribute(
+pub(crate) fn attribute(
     tx: &mut ClientTx<'_>,
     account: &AccountId,
     home: &Domain,
     why: Option<&str>,
 ) -> Result<(), ClientError> {
-    room_events::rename(tx, account).await?;
-    let chain = tx.account_of(account).await?;
-    for message in unattributed::take(tx.vault.db()?, account, home).await? {
-        let Some(mut room) = room::by_id(tx.vault.db()?, &message.room).await? else { continue };
-        let reason = match (authorship::of_message(tx, &message, chain.as_deref()).await?, why) {
+    room_events::rename(tx, account)?;
+    let chain = tx.account_of(account)?;
+    for message in unattributed::take(tx.vault.db()?, account, home)? {
+        let Some(mut room) = room::by_id(tx.vault.db()?, &message.room)? else { continue };
+        let reason = match (authorship::of_message(tx, &message, chain.as_deref())?, why) {
             (Authorship::Confirmed, _) => {
-                store_or_postpone(tx, &mut room, &message, MimiContent::from_cbor(&message.content).ok())
-                    .await?;
+                store_or_postpone(tx, &mut room, &message, MimiContent::from_cbor(&message.content).ok())?;
                 continue;
             }
             (Authorship::Revoked, _) => REVOKED.to_owned(),
@@ -117,12 +116,12 @@ pub(crate) async fn attribute(
             }
             (Authorship::Unlisted, None) => UNLISTED.to_owned(),
         };
-        refuse(tx, &room, &message, &reason).await?;
+        refuse(tx, &room, &message, &reason)?;
     }
     Ok(())
 }
 
-async fn store_or_postpone(
+fn store_or_postpone(
     tx: &mut ClientTx<'_>,
     room: &mut RoomRow,
     message: &Unattributed,
@@ -134,100 +133,100 @@ async fn store_or_postpone(
             || postponed::is_setting(&content)
             || content.as_leave().is_some()
             || room.is_current() && postponed::is_removal_of(&content, &tx.owner.account.id()))
-        && postponed::since(tx.vault.db()?, &room.room).await?.is_some_and(|since| since <= message.received)
-        && room::by_id(tx.vault.db()?, &room.current).await?.is_some_and(|current| !current.is_over())
-        && (room.is_current() || former_rooms::is_by_member(tx, room, message).await?)
-        && unattributed::count(tx.vault.db()?, &room.room).await? < MAX_POSTPONED
+        && postponed::since(tx.vault.db()?, &room.room)?.is_some_and(|since| since <= message.received)
+        && room::by_id(tx.vault.db()?, &room.current)?.is_some_and(|current| !current.is_over())
+        && (room.is_current() || former_rooms::is_by_member(tx, room, message)?)
+        && unattributed::count(tx.vault.db()?, &room.room)? < MAX_POSTPONED
     {
         // The author's next message would otherwise show a gap.
         if let Ok(Extras { count: Some(count), .. }) = content.extras() {
-            counts::take(tx, room, message, &count).await?;
+            counts::take(tx, room, message, &count)?;
         }
         tx.work = true;
-        return Ok(unattributed::postpone(tx.vault.db()?, message).await?);
+        return Ok(unattributed::postpone(tx.vault.db()?, message)?);
     }
-    store(tx, room, message).await
+    store(tx, room, message)
 }
 
 /// Processes the [`postponed`] messages that need not wait any longer.
-pub(crate) async fn resume(tx: &mut ClientTx<'_>) -> Result<(), ClientError> {
-    for (id, waiting) in postponed::due(tx.vault.db()?).await? {
-        let chat = room::chat_id(tx.vault.db()?, &id).await?;
-        for message in unattributed::take_postponed(tx.vault.db()?, &id, waiting).await? {
+pub(crate) fn resume(tx: &mut ClientTx<'_>) -> Result<(), ClientError> {
+    for (id, waiting) in postponed::due(tx.vault.db()?)? {
+        let chat = room::chat_id(tx.vault.db()?, &id)?;
+        for message in unattributed::take_postponed(tx.vault.db()?, &id, waiting)? {
             let (db, own) = (tx.vault.db()?, tx.owner.account.id());
-            let entered = memberships::of(db, &chat, &own).await?.membership.time;
+            let entered = memberships::of(db, &chat, &own)?.membership.time;
             // The successor that the device has entered meanwhile may know nothing of a later removal.
             let closes = MimiContent::from_cbor(&message.content).is_ok_and(|content| {
                 postponed::is_removal_of(&content, &own) && entered < stated_at(&message, &content)
             });
-            let room = if closes { room::current(db, &id).await? } else { room::by_id(db, &id).await? };
+            let room = if closes { room::current(db, &id)? } else { room::by_id(db, &id)? };
             if let Some(mut room) = room
-                && (room.is_current() || former_rooms::admit(tx, &room, &message, true).await?)
+                && (room.is_current() || former_rooms::admit(tx, &room, &message, true)?)
             {
-                Box::pin(store_admitted(tx, &mut room, &message)).await?;
+                store_admitted(tx, &mut room, &message)?;
             }
         }
     }
-    for ReadMark { chat, until, time } in postponed::due_marks(tx.vault.db()?).await? {
-        early_read_marks::remove(tx.vault.db()?, &chat).await?;
-        device_room::mark_read(tx, chat.as_bytes(), until, time).await?;
+    for ReadMark { chat, until, time } in postponed::due_marks(tx.vault.db()?)? {
+        early_read_marks::remove(tx.vault.db()?, &chat)?;
+        device_room::mark_read(tx, chat.as_bytes(), until, time)?;
     }
     Ok(())
 }
 
 /// Takes a message whose sender is confirmed. If it was sent again, its own room may be another one than `room`.
-async fn store(tx: &mut ClientTx<'_>, room: &mut RoomRow, message: &Unattributed) -> Result<(), ClientError> {
-    if room.is_current() || former_rooms::admit(tx, room, message, false).await? {
-        store_admitted(tx, room, message).await?;
+fn store(tx: &mut ClientTx<'_>, room: &mut RoomRow, message: &Unattributed) -> Result<(), ClientError> {
+    if room.is_current() || former_rooms::admit(tx, room, message, false)? {
+        store_admitted(tx, room, message)?;
     }
     Ok(())
 }
 
-async fn store_admitted(
+fn store_admitted(
     tx: &mut ClientTx<'_>,
     room: &mut RoomRow,
     message: &Unattributed,
 ) -> Result<(), ClientError> {
     let sender = &message.account;
     if room.chat != room.room {
-        expected_arrivals::remove(tx.vault.db()?, &room.room, sender).await?;
+        expected_arrivals::remove(tx.vault.db()?, &room.room, sender)?;
     }
     let content = match MimiContent::from_cbor(&message.content) {
         Ok(content) => content,
         Err(fault) => {
-            return show_reason(tx, room, message, &malformed(&fault)).await;
+            return show_reason(tx, room, message, &malformed(&fault));
         }
     };
-    if let Some(late) = take_repair(tx, room, message, &content).await? {
+    if let Some(late) = take_repair(tx, room, message, &content)? {
         for late in late {
-            Box::pin(store(tx, room, &late)).await?;
+            store(tx, room, &late)?;
         }
         return Ok(());
     }
     let extras = content.extras().unwrap_or_default();
     if extras.fallback == Some(true) {
-        overdue::answer_move(tx, room).await?;
-        return tx.note_control(message).await.map(drop);
+        overdue::answer_move(tx, room)?;
+        return tx.note_control(message).map(drop);
     }
     if let Some(count) = &extras.count {
-        counts::take(tx, room, message, count).await?;
+        counts::take(tx, room, message, count)?;
     }
     if room.kind == RoomKind::Own {
         return match content.as_own_history() {
-            Some(Ok(said)) => device_room_history::take(tx, message, said).await,
+            Some(Ok(said)) => device_room_history::take(tx, message, said),
             None if *sender == tx.owner.account.id() && notes::is_note(&content) => {
                 let mut notes = notes::room_of(tx.owner);
                 let note = Unattributed { room: notes.room, ..message.clone() };
-                store_in_chat(tx, &mut notes, &note, content, extras.count).await
+                store_in_chat(tx, &mut notes, &note, content, extras.count)
             }
-            _ => device_room::take(tx, message, &content).await,
+            _ => device_room::take(tx, message, &content),
         };
     }
-    store_in_chat(tx, room, message, content, extras.count).await
+    store_in_chat(tx, room, message, content, extras.count)
 }
 
 /// Takes an `unread` or an `again`, and returns the messages that it brings. Returns `None` for other content.
-async fn take_repair(
+fn take_repair(
     tx: &mut ClientTx<'_>,
     room: &RoomRow,
     message: &Unattributed,
@@ -238,35 +237,35 @@ async fn take_repair(
         return Ok(None);
     }
     let mut late = Vec::new();
-    if tx.note_control(message).await?.is_none() || room.state != RoomState::Active {
+    if tx.note_control(message)?.is_none() || room.state != RoomState::Active {
         return Ok(Some(late));
     }
     if let Some(Ok(unread)) = unread {
-        undecrypted::answer(tx, message, &unread).await?;
+        undecrypted::answer(tx, message, &unread)?;
         if let Some(gaps) = &unread.gaps {
-            lost_messages::answer(tx, room, message, gaps).await?;
+            lost_messages::answer(tx, room, message, gaps)?;
         }
         if let Some(newest) = &unread.newest {
-            counts::take_marker(tx, room, message, newest).await?;
+            counts::take_marker(tx, room, message, newest)?;
         }
         if unread.wants_markers == Some(true) {
-            lost_messages::compare(tx, &room.current).await?;
+            lost_messages::compare(tx, &room.current)?;
             if room.kind == RoomKind::Own {
-                records::mark_all_unsynced(tx.vault.db()?).await?;
+                records::mark_all_unsynced(tx.vault.db()?)?;
             }
         }
         if room.is_group() {
-            take_statements(tx, room, message, stated_at(message, content), &unread).await?;
+            take_statements(tx, room, message, stated_at(message, content), &unread)?;
         }
         if let Some(rule) = &unread.readmission {
-            moved_members::take_rule(tx, room, message.account, rule).await?;
+            moved_members::take_rule(tx, room, message.account, rule)?;
         }
     }
     if let Some(Ok(again)) = again
         && again.device == tx.owner.device.device_id()
     {
-        late = lost_messages::take_answer(tx, message, &again).await?;
-        late.extend(undecrypted::decrypt_resent(tx, message, &again).await?);
+        late = lost_messages::take_answer(tx, message, &again)?;
+        late.extend(undecrypted::decrypt_resent(tx, message, &again)?);
     }
     Ok(Some(late))
 }
@@ -278,7 +277,7 @@ fn stated_at(message: &Unattributed, content: &MimiContent) -> Millis {
 }
 
 /// Processes what a member says about the members and teams of a group.
-async fn take_statements(
+fn take_statements(
     tx: &mut ClientTx<'_>,
     room: &RoomRow,
     message: &Unattributed,
@@ -287,29 +286,29 @@ async fn take_statements(
 ) -> Result<(), ClientError> {
     let by = message.account;
     // Nobody removes a revoked device from a former room.
-    if !devices::is_active(tx, &by, &message.device).await? {
+    if !devices::is_active(tx, &by, &message.device)? {
         return Ok(());
     }
-    membership::statements::take(tx, room, (by, time), message.received, said).await?;
-    rights::statements::take(tx, room, (by, message.device, time), said).await?;
+    membership::statements::take(tx, room, (by, time), message.received, said)?;
+    rights::statements::take(tx, room, (by, message.device, time), said)?;
     if let Some(former) = &said.former {
-        Box::pin(twin_chats::merge(tx, room, (by, time), former)).await?;
+        twin_chats::merge(tx, room, (by, time), former)?;
     }
     if let Some(homes) = &said.banned {
-        bans::take_homes(tx, room, &by, homes).await?;
+        bans::take_homes(tx, room, &by, homes)?;
     }
-    team_choice::take(tx, room, by, said).await?;
-    membership::statements::keep_own_removals(tx, room, by, said).await?;
+    team_choice::take(tx, room, by, said)?;
+    membership::statements::keep_own_removals(tx, room, by, said)?;
     if let Some(leavers) = &said.leavers {
-        team_leavers::take(tx, room, &by, leavers).await?;
+        team_leavers::take(tx, room, &by, leavers)?;
     }
     if let Some(excluded) = &said.excluded {
-        membership::statements::take_excluded(tx, room, &by, excluded).await?;
+        membership::statements::take_excluded(tx, room, &by, excluded)?;
     }
     Ok(())
 }
 
-async fn store_in_chat(
+fn store_in_chat(
     tx: &mut ClientTx<'_>,
     room: &mut RoomRow,
     message: &Unattributed,
@@ -317,51 +316,49 @@ async fn store_in_chat(
     count: Option<Count>,
 ) -> Result<(), ClientError> {
     if let Some(count) = &count
-        && counts::is_duplicate(tx, message, count).await?
+        && counts::is_duplicate(tx, message, count)?
     {
         return Ok(());
     }
     let sender = &message.account;
-    let context = former_rooms::context_for(tx, room, message).await?;
+    let context = former_rooms::context_for(tx, room, message)?;
     if let Some(context) = &context
-        && take_control(tx, room, context, message, &content).await?
+        && take_control(tx, room, context, message, &content)?
     {
         return Ok(());
     }
-    let (_, standing) = contacts::alias_and_standing(tx.vault.db()?, sender).await?;
+    let (_, standing) = contacts::alias_and_standing(tx.vault.db()?, sender)?;
     // A group that the user has left decrypts nothing, so this message has waited since before the leave.
     if standing == Relationship::Blocked || room.state == RoomState::Left && !room.is_group() {
         return Ok(());
     }
     if room.kind == RoomKind::Direct && room.peer == Some(*sender) {
-        introduction::answer(tx, sender).await?;
+        introduction::answer(tx, sender)?;
     }
     match content.as_fact() {
-        Some(Ok(fact)) => return facts::take(tx, room, context.as_ref(), message, &content, fact).await,
-        Some(Err(fault)) => return show_reason(tx, room, message, &malformed(&fault)).await,
+        Some(Ok(fact)) => return facts::take(tx, room, context.as_ref(), message, &content, fact),
+        Some(Err(fault)) => return show_reason(tx, room, message, &malformed(&fault)),
         None => {}
     }
     if let Some(mark) = content.mark() {
-        return message_actions::take(tx, room, context.as_ref(), message, &content, mark).await;
+        return message_actions::take(tx, room, context.as_ref(), message, &content, mark);
     }
     if let Some(context) = &context
         && room.kind != RoomKind::Direct
         && context.role(sender) < context.policy.write
     {
-        if former_rooms::may_be_overtaken(tx, room, message).await? {
-            return show_reason(tx, room, message, OVERTAKEN).await;
+        if former_rooms::may_be_overtaken(tx, room, message)? {
+            return show_reason(tx, room, message, OVERTAKEN);
         }
         // Relays let the clients of those who do not write talk to each other; people are not bothered with it.
-        tx.note_control(message).await?;
+        tx.note_control(message)?;
         tracing::info!(room = %room.room, account = %sender, "ignored a message from a member without permission to write");
         return Ok(());
     }
     match MessageBody::from_content(&content) {
-        Ok(Some(body)) => put(tx, room, message, true, Ok(&body)).await,
-        Ok(None) => {
-            show_reason(tx, room, message, "a message of a kind that this version does not show").await
-        }
-        Err(fault) => show_reason(tx, room, message, &malformed(&fault)).await,
+        Ok(Some(body)) => put(tx, room, message, true, Ok(&body)),
+        Ok(None) => show_reason(tx, room, message, "a message of a kind that this version does not show"),
+        Err(fault) => show_reason(tx, room, message, &malformed(&fault)),
     }
 }
 
@@ -370,7 +367,7 @@ fn malformed(fault: &Malformed) -> String {
 }
 
 /// Takes what members' clients say to each other; `false` where it is something for people.
-async fn take_control(
+fn take_control(
     tx: &mut ClientTx<'_>,
     room: &mut RoomRow,
     context: &RoomContext,
@@ -384,17 +381,17 @@ async fn take_control(
     if info.is_none() && leave.is_none() {
         return Ok(false);
     }
-    let Some(id) = tx.note_control(message).await? else { return Ok(true) };
+    let Some(id) = tx.note_control(message)? else { return Ok(true) };
     match (info, leave) {
         (Some(Ok(info)), _) => {
             let time = room_events::time_of_change(content, id, info.version, message.received);
             let renames = content.extras().ok().and_then(|extras| extras.renames);
-            profile::take(tx, &room.chat, context, &message.account, id, (&info, renames), time).await?
+            profile::take(tx, &room.chat, context, &message.account, id, (&info, renames), time)?
         }
         (_, Some(Ok(_)))
-            if !room.is_current() && !devices::is_active(tx, &message.account, &message.device).await? => {}
+            if !room.is_current() && !devices::is_active(tx, &message.account, &message.device)? => {}
         (_, Some(Ok(claim))) => {
-            leaving::take(tx, room, &message.account, claim, stated_at(message, content)).await?
+            leaving::take(tx, room, &message.account, claim, stated_at(message, content))?
         }
         (Some(Err(fault)), _) | (_, Some(Err(fault))) => {
             tracing::info!(room = %room.room, %fault, "malformed content between clients");
@@ -405,17 +402,17 @@ async fn take_control(
 }
 
 /// Stores a line with the reason why a message is not shown.
-async fn show_reason(
+fn show_reason(
     tx: &mut ClientTx<'_>,
     room: &RoomRow,
     message: &Unattributed,
     reason: &str,
 ) -> Result<(), ClientError> {
-    put(tx, room, message, true, Err(reason)).await
+    put(tx, room, message, true, Err(reason))
 }
 
 /// Shows a line for a message that counts as nobody's.
-async fn refuse(
+fn refuse(
     tx: &mut ClientTx<'_>,
     room: &RoomRow,
     message: &Unattributed,
@@ -424,12 +421,12 @@ async fn refuse(
     if room.kind == RoomKind::Own || !room.is_current() {
         // People see nothing of strangers there. The id stays free, because a real author sends the message again.
         let anonymous = Unattributed { content: message.body_hash.to_vec(), ..message.clone() };
-        return tx.note_control(&anonymous).await.map(drop);
+        return tx.note_control(&anonymous).map(drop);
     }
-    put(tx, room, message, false, Err(reason)).await
+    put(tx, room, message, false, Err(reason))
 }
 
-async fn put(
+fn put(
     tx: &mut ClientTx<'_>,
     room: &RoomRow,
     message: &Unattributed,
@@ -438,7 +435,7 @@ async fn put(
 ) -> Result<(), ClientError> {
     if room.kind == RoomKind::Own {
         // People see nothing of the device room.
-        return tx.note_control(message).await.map(drop);
+        return tx.note_control(message).map(drop);
     }
     let id = message_id(&message.account, &message.room, &message.content);
     let extras = MimiContent::from_cbor(&message.content).and_then(|content| content.extras());
@@ -459,20 +456,20 @@ async fn put(
     };
     let now = tx.now;
     // The same id again is a message that its sender sealed twice, because it could not know of the first.
-    let Some(local) = message::insert_incoming(tx.vault.db()?, &stored, now).await? else { return Ok(()) };
-    if !clearing::catch_up(tx, &room.conversation(), local).await? {
+    let Some(local) = message::insert_incoming(tx.vault.db()?, &stored, now)? else { return Ok(()) };
+    if !clearing::catch_up(tx, &room.conversation(), local)? {
         return Ok(());
     }
     if !theirs {
-        return Ok(tx.emit_message(local).await?);
+        return Ok(tx.emit_message(local)?);
     }
-    slots::hear(tx, &room.current, (&message.device, &message.account), local).await?;
+    slots::hear(tx, &room.current, (&message.device, &message.account), local)?;
     let disappears = body.is_ok_and(|body| body.expiry.is_some());
-    if message_actions::catch_up(tx, room, &id).await?
-        && device_room::catch_up(tx, &id).await?
-        && (!disappears || timers::catch_up(tx, &stored, local).await?)
+    if message_actions::catch_up(tx, room, &id)?
+        && device_room::catch_up(tx, &id)?
+        && (!disappears || timers::catch_up(tx, &stored, local)?)
     {
-        tx.emit_message(local).await?;
+        tx.emit_message(local)?;
     }
     Ok(())
 }

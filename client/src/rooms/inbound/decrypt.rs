@@ -28,18 +28,18 @@ use crate::vault::rooms::{member_since, room};
 const DRAIN_PAGE: u32 = 64;
 
 /// Processes one item of a room.
-pub(crate) async fn take(
+pub(crate) fn take(
     tx: &mut ClientTx<'_>,
     room: &mut RoomRow,
     item: &Delivery,
 ) -> Result<ItemOutcome, ClientError> {
     match item {
-        Delivery::Message(message) => decrypt(tx, room, message).await,
+        Delivery::Message(message) => decrypt(tx, room, message),
         // A commit after this device's removal may have waited together with it, and the room's keys are gone by now.
         Delivery::Decided(_) if room.state == RoomState::Removed => Ok(ItemOutcome::Done),
-        Delivery::Decided(delivery) => decisions::take(tx, room, delivery).await,
-        Delivery::EpochEnd(end) => decisions::epoch_end(tx, room, end).await,
-        Delivery::Contradiction(told) => hub_evidence::take(tx, room, told).await,
+        Delivery::Decided(delivery) => decisions::take(tx, room, delivery),
+        Delivery::EpochEnd(end) => decisions::epoch_end(tx, room, end),
+        Delivery::Contradiction(told) => hub_evidence::take(tx, room, told),
         Delivery::Welcome(_)
         | Delivery::Notice(_)
         | Delivery::Account(_)
@@ -49,23 +49,23 @@ pub(crate) async fn take(
 }
 
 /// Processes the deferred items of a room, and repeats this as long as they lead to a later epoch.
-pub(crate) async fn drain(tx: &mut ClientTx<'_>, room: &mut RoomRow) -> Result<(), ClientError> {
+pub(crate) fn drain(tx: &mut ClientTx<'_>, room: &mut RoomRow) -> Result<(), ClientError> {
     loop {
         let (epoch, mut after) = (room.epoch, 0);
         loop {
-            let page = deferred::next(tx.vault.db()?, &room.room, after, DRAIN_PAGE).await?;
+            let page = deferred::next(tx.vault.db()?, &room.room, after, DRAIN_PAGE)?;
             let Some(last) = page.last() else { break };
             after = last.id;
             for held in &page {
-                if take(tx, room, &held.item).await? == ItemOutcome::Done {
-                    deferred::remove(tx.vault.db()?, held.id).await?;
+                if take(tx, room, &held.item)? == ItemOutcome::Done {
+                    deferred::remove(tx.vault.db()?, held.id)?;
                 }
                 if let Delivery::Welcome(invitation) = &held.item
                     && !room.is_in_use()
                 {
-                    Box::pin(welcome::take(tx, invitation)).await?;
+                    welcome::take(tx, invitation)?;
                     // The remaining items belong to the new membership.
-                    if requests::by_room(tx.vault.db()?, &room.room).await?.is_some() {
+                    if requests::by_room(tx.vault.db()?, &room.room)?.is_some() {
                         return Ok(());
                     }
                 }
@@ -79,10 +79,10 @@ pub(crate) async fn drain(tx: &mut ClientTx<'_>, room: &mut RoomRow) -> Result<(
 
 /// Checks whether items of later epochs are deferred, but not the decision that ends the current
 /// epoch.
-pub(crate) async fn is_cut_off(tx: &mut ClientTx<'_>, room: &RoomRow) -> Result<bool, ClientError> {
+pub(crate) fn is_cut_off(tx: &mut ClientTx<'_>, room: &RoomRow) -> Result<bool, ClientError> {
     let (mut after, mut ahead) = (0, false);
     loop {
-        let page = deferred::next(tx.vault.db()?, &room.room, after, DRAIN_PAGE).await?;
+        let page = deferred::next(tx.vault.db()?, &room.room, after, DRAIN_PAGE)?;
         let Some(last) = page.last() else { return Ok(ahead) };
         after = last.id;
         for held in &page {
@@ -102,24 +102,24 @@ pub(crate) async fn is_cut_off(tx: &mut ClientTx<'_>, room: &RoomRow) -> Result<
 
 /// Processes the deferred items of all rooms with an account. A room that fails does not block the
 /// others.
-pub(crate) async fn drain_with(tx: &mut ClientTx<'_>, peer: &AccountId) -> Result<(), ClientError> {
-    for mut room in room::with_peer(tx.vault.db()?, peer).await? {
-        drain_or_rejoin(tx, &mut room).await?;
+pub(crate) fn drain_with(tx: &mut ClientTx<'_>, peer: &AccountId) -> Result<(), ClientError> {
+    for mut room in room::with_peer(tx.vault.db()?, peer)? {
+        drain_or_rejoin(tx, &mut room)?;
     }
     Ok(())
 }
 
 /// Processes the deferred items of a room. If its MLS state fails, the room is rejoined, because each further attempt would fail too.
-pub(crate) async fn drain_or_rejoin(tx: &mut ClientTx<'_>, room: &mut RoomRow) -> Result<(), ClientError> {
-    match drain(tx, room).await {
+pub(crate) fn drain_or_rejoin(tx: &mut ClientTx<'_>, room: &mut RoomRow) -> Result<(), ClientError> {
+    match drain(tx, room) {
         Err(ClientError::Room { doing, why }) => {
-            desync::mark_desynced(tx, room, &format!("could not {doing}: {why}")).await
+            desync::mark_desynced(tx, room, &format!("could not {doing}: {why}"))
         }
         drained => drained,
     }
 }
 
-async fn decrypt(
+fn decrypt(
     tx: &mut ClientTx<'_>,
     room: &mut RoomRow,
     message: &MessageDelivery,
@@ -136,7 +136,7 @@ async fn decrypt(
         tx.work = true;
         return Ok(ItemOutcome::Later);
     }
-    if waits_for_other_room(tx, room).await? {
+    if waits_for_other_room(tx, room)? {
         return Ok(ItemOutcome::Later);
     }
     let opened = match tx.vault.room(&room.room) {
@@ -151,11 +151,11 @@ async fn decrypt(
     if let Err(why) = &opened
         && tx.vault.room(&room.room).is_err()
     {
-        desync::mark_desynced(tx, room, why).await?;
+        desync::mark_desynced(tx, room, why)?;
     }
     match opened {
-        Ok(opened) => content::take(tx, room, unattributed(room, message, opened)).await?,
-        Err(why) => store_undecrypted(tx, room, message, &why).await?,
+        Ok(opened) => content::take(tx, room, unattributed(room, message, opened))?,
+        Err(why) => store_undecrypted(tx, room, message, &why)?,
     }
     Ok(ItemOutcome::Done)
 }
@@ -176,14 +176,14 @@ fn unattributed(room: &RoomRow, message: &MessageDelivery, opened: DecryptedMess
 
 /// Checks whether another room with the same peer is about to be joined. Their messages there are
 /// older: if both sides create a room at the same time, both continue in the one with the lower id.
-async fn waits_for_other_room(tx: &mut ClientTx<'_>, room: &RoomRow) -> Result<bool, ClientError> {
+fn waits_for_other_room(tx: &mut ClientTx<'_>, room: &RoomRow) -> Result<bool, ClientError> {
     match &room.peer {
-        Some(peer) => Ok(requests::is_joining(tx.vault.db()?, peer).await?),
+        Some(peer) => Ok(requests::is_joining(tx.vault.db()?, peer)?),
         None => Ok(false),
     }
 }
 
-async fn store_undecrypted(
+fn store_undecrypted(
     tx: &mut ClientTx<'_>,
     room: &RoomRow,
     message: &MessageDelivery,
@@ -196,23 +196,23 @@ async fn store_undecrypted(
     if !room.is_current()
         || room.is_group()
             && message.epoch < room.first_epoch
-            && message.received <= member_since::last(tx.vault.db()?, room).await?
-        || message::was_opened(tx.vault.db()?, &hash).await?
-        || unattributed::has(tx.vault.db()?, &hash).await?
+            && message.received <= member_since::last(tx.vault.db()?, room)?
+        || message::was_opened(tx.vault.db()?, &hash)?
+        || unattributed::has(tx.vault.db()?, &hash)?
     {
         return Ok(());
     }
     let reason = format!("a message from {} could not be opened: {why}", message.origin);
-    let Some(local) = put_line(tx, room, message, &reason, Some(hash)).await? else { return Ok(()) };
+    let Some(local) = put_line(tx, room, message, &reason, Some(hash))? else { return Ok(()) };
     let body = BodyHash::new(hash);
-    undecrypted::put(tx.vault.db()?, local, &room.room, &body, message.epoch).await?;
+    undecrypted::put(tx.vault.db()?, local, &room.room, &body, message.epoch)?;
     // Its sender will be asked to send it again.
     tx.work = true;
     Ok(())
 }
 
 /// Stores a placeholder for a message that cannot be shown, and returns its local id.
-pub(crate) async fn put_line(
+pub(crate) fn put_line(
     tx: &mut ClientTx<'_>,
     room: &RoomRow,
     message: &MessageDelivery,
@@ -235,15 +235,15 @@ pub(crate) async fn put_line(
         body_hash,
     };
     let now = tx.now;
-    let local = message::insert_incoming(tx.vault.db()?, &line, now).await?;
+    let local = message::insert_incoming(tx.vault.db()?, &line, now)?;
     if let Some(local) = local {
         let live = tx.is_live();
-        order::put_undated(tx.vault.db()?, local, live, message.received).await?;
+        order::put_undated(tx.vault.db()?, local, live, message.received)?;
     }
     match local {
         // The device room is hidden from the user.
-        Some(local) if room.kind == RoomKind::Own => message::conceal(tx.vault.db()?, local).await?,
-        Some(local) => tx.emit_message(local).await?,
+        Some(local) if room.kind == RoomKind::Own => message::conceal(tx.vault.db()?, local)?,
+        Some(local) => tx.emit_message(local)?,
         None => {}
     }
     Ok(local)

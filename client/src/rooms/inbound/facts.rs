@@ -30,7 +30,7 @@ const UNCONFIRMED: u64 = 0;
 const REPEATED_AFTER_MS: u64 = 10_000;
 
 /// Processes a fact from a member.
-pub(crate) async fn take(
+pub(crate) fn take(
     tx: &mut ClientTx<'_>,
     room: &RoomRow,
     context: Option<&RoomContext>,
@@ -38,27 +38,27 @@ pub(crate) async fn take(
     content: &MimiContent,
     fact: Fact,
 ) -> Result<(), ClientError> {
-    let Some(id) = tx.note_control(message).await? else { return Ok(()) };
+    let Some(id) = tx.note_control(message)? else { return Ok(()) };
     if let Fact::Profile(profile) = fact {
         let row = ProfileRow {
             name: profile.name.as_str().to_owned(),
             status: profile.status.as_str().to_owned(),
             picture: profile.picture.map(|picture| picture.to_vec()),
         };
-        let before = profiles::find(tx.vault.db()?, &message.account).await?;
-        let wins = profiles::put(tx.vault.db()?, &message.account, profile.version, &id, &row).await?;
+        let before = profiles::find(tx.vault.db()?, &message.account)?;
+        let wins = profiles::put(tx.vault.db()?, &message.account, profile.version, &id, &row)?;
         // The own picture follows the record that the account's devices share.
         if message.account != tx.owner.account.id() {
             let arrival =
                 Arrival { wins, same_picture: before.is_some_and(|before| before.picture == row.picture) };
             let owner = PictureOwner::Person(message.account);
-            large_picture::take(tx, owner, profile.large_picture.as_ref(), arrival).await?;
+            large_picture::take(tx, owner, profile.large_picture.as_ref(), arrival)?;
         }
         return Ok(());
     }
     if matches!(fact, Fact::Pin(_))
         && room.is_group()
-        && is_from_before_joining(tx, room, message, Millis(fact.version())).await?
+        && is_from_before_joining(tx, room, message, Millis(fact.version()))?
     {
         return Ok(());
     }
@@ -66,7 +66,7 @@ pub(crate) async fn take(
     let role = context.map(|context| (context.role(&message.account), &context.policy));
     let version = match role {
         Some((role, policy)) if role < policy.change => {
-            let unknown = facts::find(tx.vault.db()?, &room.conversation(), &Subject::Timer).await?.is_none();
+            let unknown = facts::find(tx.vault.db()?, &room.conversation(), &Subject::Timer)?.is_none();
             if !unknown || role < policy.add || !matches!(fact, Fact::Timer(_)) {
                 tracing::info!(room = %room.room, "ignored a fact from a member who may not change the room");
                 return Ok(());
@@ -76,22 +76,22 @@ pub(crate) async fn take(
         _ => fact.version().max(UNCONFIRMED + 1),
     };
     let time = room_events::time_of_change(content, id, fact.version(), message.received);
-    settle(tx, room, message.account, id, version, &fact, time).await
+    settle(tx, room, message.account, id, version, &fact, time)
 }
 
 /// Checks whether a fact is a repetition of one that was set before this device knew the group.
-async fn is_from_before_joining(
+fn is_from_before_joining(
     tx: &mut ClientTx<'_>,
     room: &RoomRow,
     message: &Unattributed,
     set: Millis,
 ) -> Result<bool, ClientError> {
-    let joined = room::created(tx.vault.db()?, &room.chat).await?;
+    let joined = room::created(tx.vault.db()?, &room.chat)?;
     Ok(set.after(REPEATED_AFTER_MS) < message.received && tx.local_time(set) < joined)
 }
 
 /// Stores a fact, and adds a system message if it changes anything.
-pub(crate) async fn settle(
+pub(crate) fn settle(
     tx: &mut ClientTx<'_>,
     room: &RoomRow,
     by: AccountId,
@@ -110,10 +110,10 @@ pub(crate) async fn settle(
         // Profiles are stored by account.
         Fact::Profile(_) => return Ok(()),
     };
-    let before = facts::find(tx.vault.db()?, &within, &subject).await?;
+    let before = facts::find(tx.vault.db()?, &within, &subject)?;
     let is_overtaken =
         version > UNCONFIRMED && before.as_ref().is_some_and(|before| before.version > version);
-    let newer = facts::put(tx.vault.db()?, &within, &subject, &FactRow { version, id, value }).await?;
+    let newer = facts::put(tx.vault.db()?, &within, &subject, &FactRow { version, id, value })?;
     if !is_overtaken && (!newer || before.and_then(|fact| fact.value) == value) {
         return Ok(());
     }
@@ -124,17 +124,17 @@ pub(crate) async fn settle(
         Subject::Readmission => return Ok(()),
     };
     if is_overtaken {
-        room_events::put_overtaken(tx, &room.room, by, &told, time).await
+        room_events::put_overtaken(tx, &room.room, by, &told, time)
     } else {
-        room_events::put(tx, &room.room, Some(by), &told, time).await
+        room_events::put(tx, &room.room, Some(by), &told, time)
     }
 }
 
 /// Sends the message timer again, for members whom this device has just added.
-pub(crate) async fn offer(tx: &mut ClientTx<'_>, room: &RoomRow) -> Result<(), ClientError> {
-    let timer = facts::find(tx.vault.db()?, &room.conversation(), &Subject::Timer).await?;
+pub(crate) fn offer(tx: &mut ClientTx<'_>, room: &RoomRow) -> Result<(), ClientError> {
+    let timer = facts::find(tx.vault.db()?, &room.conversation(), &Subject::Timer)?;
     let Some(FactRow { version, value: Some(seconds), .. }) = timer else { return Ok(()) };
     let fact = Fact::Timer(Timer { version, seconds: Some(seconds) });
     let content = MimiContent::fact(rand::random(), &fact).to_cbor();
-    tx.queue_control(&room.room, &content).await.map(drop)
+    tx.queue_control(&room.room, &content).map(drop)
 }

@@ -35,7 +35,7 @@ pub(crate) fn mentions(extras: &Extras, account: &AccountId) -> bool {
 }
 
 /// Processes a message that acts on another one.
-pub(crate) async fn take(
+pub(crate) fn take(
     tx: &mut ClientTx<'_>,
     room: &RoomRow,
     context: Option<&RoomContext>,
@@ -43,7 +43,7 @@ pub(crate) async fn take(
     content: &MimiContent,
     mark: MessageAction<'_>,
 ) -> Result<(), ClientError> {
-    let Some(id) = tx.note_control(message).await? else { return Ok(()) };
+    let Some(id) = tx.note_control(message)? else { return Ok(()) };
     let context = context.filter(|_| room.kind != RoomKind::Direct);
     let role = context.map(|context| context.role(&message.account));
     let extras = content.extras();
@@ -66,39 +66,35 @@ pub(crate) async fn take(
         }
         MessageAction::Edit { of, text } => {
             let edit = ActionRow { kind: ActionKind::Edit, target: of, text: Some(text.to_owned()), ..row };
-            apply_and_report(tx, room, &edit).await
+            apply_and_report(tx, room, &edit)
         }
         MessageAction::Deletion { of } => {
-            apply_and_report(tx, room, &ActionRow { kind: ActionKind::Deletion, target: of, ..row }).await
+            apply_and_report(tx, room, &ActionRow { kind: ActionKind::Deletion, target: of, ..row })
         }
         MessageAction::Reaction { to, with, instead_of } => {
             if let Some(of) = instead_of {
                 let end =
                     ActionRow { kind: ActionKind::Deletion, target: of, moderates: false, ..row.clone() };
-                apply_and_report(tx, room, &end).await?;
+                apply_and_report(tx, room, &end)?;
             }
             let within = room.conversation();
-            let waited = actions::take_waiting(tx.vault.db()?, &within, &id).await?;
+            let waited = actions::take_waiting(tx.vault.db()?, &within, &id)?;
             if waited.iter().any(|mark| deletes(mark, Some(&row.account))) {
                 return Ok(());
             }
             let text = Some(with.to_owned());
-            apply_and_report(tx, room, &ActionRow { target: to, text, ..row }).await
+            apply_and_report(tx, room, &ActionRow { target: to, text, ..row })
         }
     }
 }
 
 /// Applies waiting actions to a message that has just arrived. Returns `false` if one of them
 /// deletes it.
-pub(crate) async fn catch_up(
-    tx: &mut ClientTx<'_>,
-    room: &RoomRow,
-    id: &MessageId,
-) -> Result<bool, ClientError> {
+pub(crate) fn catch_up(tx: &mut ClientTx<'_>, room: &RoomRow, id: &MessageId) -> Result<bool, ClientError> {
     let within = room.conversation();
     let mut stands = true;
-    for mark in actions::take_waiting(tx.vault.db()?, &within, id).await? {
-        let done = apply_action(tx, &within, &mark).await?;
+    for mark in actions::take_waiting(tx.vault.db()?, &within, id)? {
+        let done = apply_action(tx, &within, &mark)?;
         stands &= done.is_none_or(|done| done.deed != MessageUpdateKind::Deleted);
     }
     Ok(stands)
@@ -106,32 +102,24 @@ pub(crate) async fn catch_up(
 
 /// Applies waiting actions to messages that another own device transferred, and deletes reactions
 /// that were taken back.
-pub(crate) async fn catch_up_between(
-    tx: &mut ClientTx<'_>,
-    above: u64,
-    below: u64,
-) -> Result<(), ClientError> {
-    for (room, id) in actions::targets_between(tx.vault.db()?, above, below).await? {
-        if let Some(room) = notes::or_room(tx, &room).await? {
-            catch_up(tx, &room, &id).await?;
+pub(crate) fn catch_up_between(tx: &mut ClientTx<'_>, above: u64, below: u64) -> Result<(), ClientError> {
+    for (room, id) in actions::targets_between(tx.vault.db()?, above, below)? {
+        if let Some(room) = notes::or_room(tx, &room)? {
+            catch_up(tx, &room, &id)?;
         }
     }
-    Ok(actions::delete_ended_reactions(tx.vault.db()?).await?)
+    Ok(actions::delete_ended_reactions(tx.vault.db()?)?)
 }
 
 /// Applies an action, and reports its effect.
-async fn apply_and_report(
-    tx: &mut ClientTx<'_>,
-    room: &RoomRow,
-    mark: &ActionRow,
-) -> Result<(), ClientError> {
-    if let Some(done) = apply_action(tx, &room.conversation(), mark).await?
-        && let Some(message) = message::by_local(tx.vault.db()?, done.local).await?
+fn apply_and_report(tx: &mut ClientTx<'_>, room: &RoomRow, mark: &ActionRow) -> Result<(), ClientError> {
+    if let Some(done) = apply_action(tx, &room.conversation(), mark)?
+        && let Some(message) = message::by_local(tx.vault.db()?, done.local)?
     {
         let alias = if mark.own {
             Some(tx.owner.alias.clone())
         } else {
-            contacts::alias_and_standing(tx.vault.db()?, &mark.account).await?.0
+            contacts::alias_and_standing(tx.vault.db()?, &mark.account)?.0
         };
         let (deed, reaction, account) = (done.deed, done.reaction, mark.account);
         tx.emit(Event::Marked(Box::new(MessageUpdate { deed, reaction, alias, account, message })));
@@ -140,24 +128,24 @@ async fn apply_and_report(
 }
 
 /// Applies an action of this account, or stores it until its target arrives.
-pub(crate) async fn do_own(
+pub(crate) fn do_own(
     tx: &mut ClientTx<'_>,
     within: &ConversationId,
     mark: &ActionRow,
 ) -> Result<(), ClientError> {
-    apply_action(tx, within, mark).await.map(drop)
+    apply_action(tx, within, mark).map(drop)
 }
 
-async fn apply_action(
+fn apply_action(
     tx: &mut ClientTx<'_>,
     within: &ConversationId,
     mark: &ActionRow,
 ) -> Result<Option<Effect>, ClientError> {
     let now = tx.now;
-    let target = actions::target(tx.vault.db()?, within, &mark.target).await?;
+    let target = actions::target(tx.vault.db()?, within, &mark.target)?;
     let Some(target) = target else {
-        if actions::count_unmatched(tx.vault.db()?, within).await? < MAX_STRAYS {
-            actions::put(tx.vault.db()?, within, mark, now).await?;
+        if actions::count_unmatched(tx.vault.db()?, within)? < MAX_STRAYS {
+            actions::put(tx.vault.db()?, within, mark, now)?;
         } else {
             let detail = "too many reactions and changes refer to missing messages; one was dropped";
             tx.notice("too-many-marks", detail.to_owned(), None);
@@ -168,7 +156,7 @@ async fn apply_action(
     let db = tx.vault.db()?;
     Ok(match mark.kind {
         ActionKind::Reaction if target.is_text && !target.deleted => {
-            actions::put(db, within, mark, now).await?;
+            actions::put(db, within, mark, now)?;
             effect(MessageUpdateKind::Reacted, mark.text.clone())
         }
         ActionKind::Edit
@@ -177,24 +165,24 @@ async fn apply_action(
                 && target.account == Some(mark.account)
                 && (mark.revision, Some(mark.id)) > target.revision =>
         {
-            let (stored, text) = (message::by_local(&mut *db, target.local).await?, mark.text.as_deref());
+            let (stored, text) = (message::by_local(db, target.local)?, mark.text.as_deref());
             // An earlier version does not know that it edits a poll.
             if stored.is_some_and(|stored| stored.opened || !stored.admits_edit(text.unwrap_or_default())) {
                 return Ok(None);
             }
-            actions::apply_edit(db, target.local, mark).await?;
+            actions::apply_edit(db, target.local, mark)?;
             effect(MessageUpdateKind::Edited, None)
         }
         ActionKind::Deletion if target.is_text && deletes(mark, target.account.as_ref()) => {
-            actions::delete_for_all(db, target.local, mark).await?;
+            actions::delete_for_all(db, target.local, mark)?;
             tx.files = true;
             if target.deleted { None } else { effect(MessageUpdateKind::Deleted, None) }
         }
         // The target is a reaction, which is taken back.
         ActionKind::Deletion if !target.is_text => {
             let by = (!mark.moderates).then_some(&mark.account);
-            let Some(ended) = actions::take_reaction(db, &mark.target, by).await? else { return Ok(None) };
-            let on = actions::target(db, within, &ended.target).await?;
+            let Some(ended) = actions::take_reaction(db, &mark.target, by)? else { return Ok(None) };
+            let on = actions::target(db, within, &ended.target)?;
             on.map(|on| Effect { deed: MessageUpdateKind::TookBack, local: on.local, reaction: ended.text })
         }
         ActionKind::Reaction | ActionKind::Edit | ActionKind::Deletion => None,

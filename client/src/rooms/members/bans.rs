@@ -13,39 +13,38 @@ use crate::vault::rooms::contexts;
 use crate::vault::rooms::room::RoomRow;
 
 /// Tells the members the relays of some banned accounts.
-pub(crate) async fn tell_homes(
+pub(crate) fn tell_homes(
     tx: &mut ClientTx<'_>,
     room: &RoomRow,
     banned: Vec<AccountId>,
 ) -> Result<(), ClientError> {
     let mut homes = Vec::new();
     for account in banned {
-        homes.extend(
-            tx.account_of(&account).await?.map(|chain| BannedHome { account, home: chain.home().clone() }),
-        );
+        homes
+            .extend(tx.account_of(&account)?.map(|chain| BannedHome { account, home: chain.home().clone() }));
     }
     for homes in homes.chunks(MAX_UNREAD) {
-        tx.tell(&room.room, &Unread { banned: List::new(homes.to_vec()).ok(), ..Unread::default() }).await?;
+        tx.tell(&room.room, &Unread { banned: List::new(homes.to_vec()).ok(), ..Unread::default() })?;
     }
     Ok(())
 }
 
 /// Looks up the banned accounts that this device does not know, at the relays that a member has named.
-pub(crate) async fn take_homes(
+pub(crate) fn take_homes(
     tx: &mut ClientTx<'_>,
     room: &RoomRow,
     by: &AccountId,
     homes: &[BannedHome],
 ) -> Result<(), ClientError> {
     let db = tx.vault.db()?;
-    let context = contexts::newest(db, &room.current).await?;
+    let context = contexts::newest(db, &room.current)?;
     let Some(context) = context.filter(|context| context.role(by) >= context.policy.add.min(Role::Admin))
     else {
         return Ok(());
     };
     for BannedHome { account, home } in homes {
-        if context.is_banned(account) && contacts::seq(db, account).await?.is_none() {
-            wanted_chains::want(db, account, home).await?;
+        if context.is_banned(account) && contacts::seq(db, account)?.is_none() {
+            wanted_chains::want(db, account, home)?;
             tx.work = true;
         }
     }

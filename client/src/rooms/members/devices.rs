@@ -51,40 +51,35 @@ pub(crate) enum Urgency {
 }
 
 /// Reconciles an account's devices in all rooms with it.
-pub(crate) async fn follow(
-    tx: &mut ClientTx<'_>,
-    account: &AccountId,
-    turn: Urgency,
-) -> Result<(), ClientError> {
-    tx.work |= !changes::hasten_carried(tx.vault.db()?, account).await?.is_empty();
-    for room in members::rooms_of(tx.vault.db()?, account).await? {
-        if desync::check(tx, &room).await? {
-            reconcile(tx, &room, account, turn).await?;
+pub(crate) fn follow(tx: &mut ClientTx<'_>, account: &AccountId, turn: Urgency) -> Result<(), ClientError> {
+    tx.work |= !changes::hasten_carried(tx.vault.db()?, account)?.is_empty();
+    for room in members::rooms_of(tx.vault.db()?, account)? {
+        if desync::check(tx, &room)? {
+            reconcile(tx, &room, account, turn)?;
         }
     }
     Ok(())
 }
 
 /// Queues a change if an account's devices in a room differ from its chain.
-pub(crate) async fn reconcile(
+pub(crate) fn reconcile(
     tx: &mut ClientTx<'_>,
     room: &RoomId,
     account: &AccountId,
     turn: Urgency,
 ) -> Result<(), ClientError> {
     let own = tx.owner.account.id();
-    let Some(chain) = chain_of(tx, account).await? else { return Ok(()) };
-    let found = compare_with(tx, room, chain).await?;
+    let Some(chain) = chain_of(tx, account)? else { return Ok(()) };
+    let found = compare_with(tx, room, chain)?;
     if found.has_moved && tx.vault.room(room)?.0.context().kind == RoomKind::Direct {
-        if *account != own && !message::has_written(tx.vault.db()?, account).await? {
+        if *account != own && !message::has_written(tx.vault.db()?, account)? {
             // A request that they have not answered has stayed behind.
-            displaced_chats::put(tx.vault.db()?, &DisplacedChat::direct(*room)).await?;
+            displaced_chats::put(tx.vault.db()?, &DisplacedChat::direct(*room))?;
         }
-        return closed::retire_direct(tx, room).await;
+        return closed::retire_direct(tx, room);
     }
-    if is_stranded_owner(tx, room, &found).await? {
-        moved_members::plan_successor(tx, room, &found.account, !found.has_moved || !found.has_active_leaf)
-            .await?;
+    if is_stranded_owner(tx, room, &found)? {
+        moved_members::plan_successor(tx, room, &found.account, !found.has_moved || !found.has_active_leaf)?;
     }
     // Only a few members get a claim. A device that lacks a successor follows only an admin's invitation without a question.
     let lets_admins_go_first =
@@ -104,18 +99,18 @@ pub(crate) async fn reconcile(
     let mut due = now.after(commit_delay(turn, *account == own, people, rand::random()));
     // Key packages may have been claimed for a waiting change before its account had this new device,
     // or before the device had any. So the change is replaced, and they are claimed again.
-    for open in changes::in_state(tx.vault.db()?, room, ChangeState::Waiting).await? {
+    for open in changes::in_state(tx.vault.db()?, room, ChangeState::Waiting)? {
         if matches!(open.change, RoomChange::Devices { .. }) && open.account == Some(*account) {
             due = due.min(open.due);
-            changes::remove(tx.vault.db()?, open.id).await?;
-            key_package_claims::remove(tx.vault.db()?, Some(room), account).await?;
+            changes::remove(tx.vault.db()?, open.id)?;
+            key_package_claims::remove(tx.vault.db()?, Some(room), account)?;
         }
     }
     let change = RoomChange::Devices { member: Who::Account(*account) };
-    let id = changes::insert(tx.vault.db()?, room, &change, Some(account), now).await?;
+    let id = changes::insert(tx.vault.db()?, room, &change, Some(account), now)?;
     if due > now {
         let why = "their other devices go first";
-        changes::delay(tx.vault.db()?, id, due, why).await?;
+        changes::delay(tx.vault.db()?, id, due, why)?;
     }
     tx.work = true;
     Ok(())
@@ -151,24 +146,24 @@ pub(crate) struct DeviceComparison {
 }
 
 /// Checks whether another account owns a room, has moved or was forgotten by its relay, and only a successor can bring it back.
-async fn is_stranded_owner(
+fn is_stranded_owner(
     tx: &mut ClientTx<'_>,
     room: &RoomId,
     found: &DeviceComparison,
 ) -> Result<bool, ClientError> {
     let account = found.account.id();
-    Ok((found.has_moved || !moved_members::forgotten_leaves(tx, room, &account).await?.is_empty())
+    Ok((found.has_moved || !moved_members::forgotten_leaves(tx, room, &account)?.is_empty())
         && found.replacement.is_none()
         && account != tx.owner.account.id()
         && tx.vault.room(room)?.0.context().role(&account) == Role::Owner
-        && !movers::find(tx.vault.db()?, room, &account).await?.held)
+        && !movers::find(tx.vault.db()?, room, &account)?.held)
 }
 
 /// Checks whether a room has such an owner.
-pub(crate) async fn has_stranded_owner(tx: &mut ClientTx<'_>, room: &RoomRow) -> Result<bool, ClientError> {
+pub(crate) fn has_stranded_owner(tx: &mut ClientTx<'_>, room: &RoomRow) -> Result<bool, ClientError> {
     for owner in tx.vault.room(&room.room)?.0.context().owners.clone().into_vec() {
-        if let Some(found) = compare(tx, &room.room, &owner).await?
-            && is_stranded_owner(tx, &room.room, &found).await?
+        if let Some(found) = compare(tx, &room.room, &owner)?
+            && is_stranded_owner(tx, &room.room, &found)?
         {
             return Ok(true);
         }
@@ -178,22 +173,22 @@ pub(crate) async fn has_stranded_owner(tx: &mut ClientTx<'_>, room: &RoomRow) ->
 
 /// Compares the devices of an account with those in a room. Returns `None` if the account is
 /// unknown.
-pub(crate) async fn compare(
+pub(crate) fn compare(
     tx: &mut ClientTx<'_>,
     room: &RoomId,
     account: &AccountId,
 ) -> Result<Option<DeviceComparison>, ClientError> {
-    let Some(chain) = chain_of(tx, account).await? else { return Ok(None) };
-    Ok(Some(compare_with(tx, room, chain).await?))
+    let Some(chain) = chain_of(tx, account)? else { return Ok(None) };
+    Ok(Some(compare_with(tx, room, chain)?))
 }
 
-async fn compare_with(
+fn compare_with(
     tx: &mut ClientTx<'_>,
     room: &RoomId,
     chain: KnownChain,
 ) -> Result<DeviceComparison, ClientError> {
     let account = chain.account.id();
-    let foreign = foreign_devices::of_account(tx.vault.db()?, room, &account).await?;
+    let foreign = foreign_devices::of_account(tx.vault.db()?, room, &account)?;
     let mut leaves = tx.vault.room(room)?.0.members();
     leaves.retain(|leaf| leaf.member.account == account);
     let has_moved = !chain.is_deleted && leaves.iter().any(|leaf| chain.has_left(leaf));
@@ -204,11 +199,13 @@ async fn compare_with(
     // A foreign leaf must not draw the account's real devices into a room.
     let is_member = there.iter().any(|leaf| has(leaf) || !foreign.contains(&leaf.device));
     let replacement = match has_moved && is_member {
-        true => {
-            moved_members::replacement(tx, room, &chain.account, there.iter().map(|leaf| leaf.leaf).collect())
-                .await?
-        }
-        false if is_member => moved_members::renewal(tx, room, &chain.account).await?,
+        true => moved_members::replacement(
+            tx,
+            room,
+            &chain.account,
+            there.iter().map(|leaf| leaf.leaf).collect(),
+        )?,
+        false if is_member => moved_members::renewal(tx, room, &chain.account)?,
         false => None,
     };
     let is_kept = |leaf: &&Member| {
@@ -216,7 +213,7 @@ async fn compare_with(
     };
     let adds = is_member
         && (!has_moved || replacement.is_some())
-        && !account_news::is_forked(tx.vault.db()?, account).await?;
+        && !account_news::is_forked(tx.vault.db()?, account)?;
     let missing = chain
         .active
         .iter()
@@ -236,12 +233,12 @@ async fn compare_with(
 }
 
 /// Describes which devices of a new member are not in the room, and why. Returns `None` if all are.
-pub(crate) async fn describe_missing(
+pub(crate) fn describe_missing(
     tx: &mut ClientTx<'_>,
     room: &RoomRow,
     account: &AccountId,
 ) -> Result<Option<String>, ClientError> {
-    let missing = compare(tx, &room.room, account).await?.map_or_else(Vec::new, |found| found.missing);
+    let missing = compare(tx, &room.room, account)?.map_or_else(Vec::new, |found| found.missing);
     if missing.is_empty() {
         return Ok(None);
     }
@@ -256,14 +253,14 @@ pub(crate) async fn describe_missing(
 
 /// Returns the leaves of an account's revoked devices that this account may remove. They include
 /// devices that the account never had, and those that name another relay.
-pub(crate) async fn revoked_leaves(
+pub(crate) fn revoked_leaves(
     tx: &mut ClientTx<'_>,
     room: &RoomId,
     account: &AccountId,
 ) -> Result<Vec<u32>, ClientError> {
     let own = tx.owner.account.id();
-    let Some(chain) = chain_of(tx, account).await? else { return Ok(Vec::new()) };
-    let foreign = foreign_devices::of_account(tx.vault.db()?, room, account).await?;
+    let Some(chain) = chain_of(tx, account)? else { return Ok(Vec::new()) };
+    let foreign = foreign_devices::of_account(tx.vault.db()?, room, account)?;
     let (state, _) = tx.vault.room(room)?;
     if !may_remove(state.context(), &own, account) {
         return Ok(Vec::new());
@@ -304,28 +301,28 @@ impl KnownChain {
     }
 }
 
-async fn chain_of(tx: &mut ClientTx<'_>, id: &AccountId) -> Result<Option<KnownChain>, ClientError> {
-    let Some(account) = tx.account_of(id).await? else { return Ok(None) };
+fn chain_of(tx: &mut ClientTx<'_>, id: &AccountId) -> Result<Option<KnownChain>, ClientError> {
+    let Some(account) = tx.account_of(id)? else { return Ok(None) };
     let db = tx.vault.db()?;
-    let is_deleted = deleted_accounts::find(db, id).await?.is_some();
-    let revoked = revocations::devices(db, id).await?;
+    let is_deleted = deleted_accounts::find(db, id)?.is_some();
+    let revoked = revocations::devices(db, id)?;
     let active = account
         .devices()
         .iter()
         .map(|keys| keys.device)
         .filter(|device| !is_deleted && !revoked.contains(device))
         .collect();
-    let (homes, asked) = (former_aliases::homes(db, &account).await?, wanted_chains::relays(db, id).await?);
+    let (homes, asked) = (former_aliases::homes(db, &account)?, wanted_chains::relays(db, id)?);
     Ok(Some(KnownChain { account, is_deleted, active, homes, asked }))
 }
 
 /// Checks whether an account has a device, and no known chain has revoked it.
-pub(crate) async fn is_active(
+pub(crate) fn is_active(
     tx: &mut ClientTx<'_>,
     account: &AccountId,
     device: &DeviceId,
 ) -> Result<bool, ClientError> {
-    Ok(chain_of(tx, account).await?.is_some_and(|chain| chain.active.contains(device)))
+    Ok(chain_of(tx, account)?.is_some_and(|chain| chain.active.contains(device)))
 }
 
 #[cfg(test)]

@@ -49,7 +49,7 @@ const FRESH_MS: u64 = 60_000;
 ///
 /// # Errors
 /// [`ClientError::Room`]: the invitation is invalid. Then the transaction must be dropped.
-pub(crate) async fn join(
+pub(crate) fn join(
     tx: &mut ClientTx<'_>,
     request: &RequestRow,
     welcome: &WelcomeDelivery,
@@ -61,23 +61,22 @@ pub(crate) async fn join(
         doing: format!("join the room to which {} invited", request.alias),
         why,
     };
-    let state = Room::join(tx.vault.keys_with_packages().await?, &welcome.welcome, &welcome.group_info)
+    let state = Room::join(tx.vault.keys_with_packages()?, &welcome.welcome, &welcome.group_info)
         .map_err(|error| invalid(error.to_string()))?;
     let account = tx.owner.account.now();
     let own = request.account == account.id();
     check(&state, request, own, welcome, hub, decision).map_err(invalid)?;
-    let previous =
-        successors::find(tx.vault.db()?, &request.room).await?.map(|succession| succession.previous);
+    let previous = successors::find(tx.vault.db()?, &request.room)?.map(|succession| succession.previous);
     let known_as = request.continues.or(previous).unwrap_or(request.room);
-    returns::before_joining(tx, request, welcome, &known_as).await?;
-    let before = room::by_id(tx.vault.db()?, &request.room).await?;
+    returns::before_joining(tx, request, welcome, &known_as)?;
+    let before = room::by_id(tx.vault.db()?, &request.room)?;
     let is_back = before.as_ref().is_some_and(|before| !before.is_over());
-    let chat_before = room::current(tx.vault.db()?, &known_as).await?.or(before.clone());
+    let chat_before = room::current(tx.vault.db()?, &known_as)?.or(before.clone());
     let was_member = chat_before.as_ref().is_some_and(|before| !before.is_over());
     if let Some(left) = chat_before.as_ref().filter(|before| before.state == RoomState::Left) {
-        leaving::drop_later_messages(tx, left, welcome).await?;
+        leaving::drop_later_messages(tx, left, welcome)?;
     }
-    let has_asked = roster_checks::find_lacking(tx.vault.db()?, &request.room).await?.is_some();
+    let has_asked = roster_checks::find_lacking(tx.vault.db()?, &request.room)?.is_some();
     check_leaves(&state, &account, inviter, is_back || has_asked).map_err(invalid)?;
     // If a device of this account is in the room already, there is no new member.
     let (own, device) = (account.id(), tx.owner.device.device_id());
@@ -85,7 +84,7 @@ pub(crate) async fn join(
     let is_invited = |member: &Member| welcome.invited.iter().any(|invited| invited.device == member.device);
     let further =
         members.iter().any(|member| member.account == own && member.device != device && !is_invited(member));
-    let replaces_device = replaces_device(tx, request, welcome, chat_before.as_ref(), &members).await?;
+    let replaces_device = replaces_device(tx, request, welcome, chat_before.as_ref(), &members)?;
     let other = members.iter().map(|member| member.account).find(|member| *member != own);
     let peer = (state.context().kind == RoomKind::Direct).then(|| other.unwrap_or(request.account));
     if before.as_ref().is_some_and(|before| before.peer != peer) {
@@ -94,7 +93,7 @@ pub(crate) async fn join(
     }
     let is_readmitted = is_back
         && (has_asked || account.homes().len() > 1)
-        && members::find(tx.vault.db()?, &request.room, &request.account).await?.is_some();
+        && members::find(tx.vault.db()?, &request.room, &request.account)?.is_some();
     let room = RoomRow {
         room: state.id(),
         chat: state.id(),
@@ -113,44 +112,43 @@ pub(crate) async fn join(
         && state.context().role(&request.account) < state.context().policy.change;
     tx.vault.put_room(state);
     let now = tx.now;
-    room::insert(tx.vault.db()?, &room, now).await?;
-    roster_checks::log_commit(tx.vault.db()?, &room.room, decision.epoch, &decision.commit).await?;
-    roster_checks::end_lacking(tx.vault.db()?, &room.room).await?;
-    if let Some(asked) = joins::asked_for(tx.vault.db()?, welcome).await? {
-        finish_link_join(tx, asked, &room.room).await?;
+    room::insert(tx.vault.db()?, &room, now)?;
+    roster_checks::log_commit(tx.vault.db()?, &room.room, decision.epoch, &decision.commit)?;
+    roster_checks::end_lacking(tx.vault.db()?, &room.room)?;
+    if let Some(asked) = joins::asked_for(tx.vault.db()?, welcome)? {
+        finish_link_join(tx, asked, &room.room)?;
     }
-    if peer == Some(request.account) && requests::is_consented(tx.vault.db()?, &request.room).await? {
-        introduction::after_accepting(tx, &request.alias).await?;
+    if peer == Some(request.account) && requests::is_consented(tx.vault.db()?, &request.room)? {
+        introduction::after_accepting(tx, &request.alias)?;
     }
-    let may_be_lost = requests::is_from_before_restore(tx.vault.db()?, &request.room).await?;
+    let may_be_lost = requests::is_from_before_restore(tx.vault.db()?, &request.room)?;
     // The line of a move follows that of its offer.
-    let invited =
-        requests::offers(tx.vault.db()?, &known_as).await?.is_empty().then_some(decision.time).flatten();
-    requests::remove(tx.vault.db()?, &request.room).await?;
-    let mut room = enter_chat(tx, room, before.as_ref(), &known_as, &members, invited).await?;
+    let invited = requests::offers(tx.vault.db()?, &known_as)?.is_empty().then_some(decision.time).flatten();
+    requests::remove(tx.vault.db()?, &request.room)?;
+    let mut room = enter_chat(tx, room, before.as_ref(), &known_as, &members, invited)?;
     if room.is_group() {
-        record_entry(tx, &room, welcome, decision, was_member).await?;
+        record_entry(tx, &room, welcome, decision, was_member)?;
     }
     // What was sent to a device that the account has lost is for this one now.
     let is_only_device = members
         .iter()
         .all(|member| member.account != own || member.device == device || !account.is_active(&member.device));
     if has_asked || replaces_device || is_only_device && was_member {
-        members::backdate_stay(tx.vault.db()?, &room.room, &device).await?;
+        members::backdate_stay(tx.vault.db()?, &room.room, &device)?;
     }
     let has_old_settings = chat_before.is_some() && (!was_member || lacks_settings);
-    ask_for_missed(tx, &room, replaces_device || has_old_settings).await?;
+    ask_for_missed(tx, &room, replaces_device || has_old_settings)?;
     for member in members.iter().filter(|member| member.account != request.account) {
-        device_checks::refresh_newcomer(tx, member).await?;
+        device_checks::refresh_newcomer(tx, member)?;
     }
     if room.kind != RoomKind::Own {
-        leaf_renewal::schedule(tx, &room.room, members.len()).await?;
+        leaf_renewal::schedule(tx, &room.room, members.len())?;
     }
-    foreign_devices::check_later(tx.vault.db()?, &room.room).await?;
-    compare_if_late(tx, &room, welcome, may_be_lost).await?;
+    foreign_devices::check_later(tx.vault.db()?, &room.room)?;
+    compare_if_late(tx, &room, welcome, may_be_lost)?;
     tx.work = true;
     if let Some(peer) = &peer {
-        drop_unpublished_room(tx, peer).await?;
+        drop_unpublished_room(tx, peer)?;
     } else if !further && request.continues.is_none() && !is_readmitted {
         let by = request.account;
         // A former member is back only because of the inviter.
@@ -158,32 +156,32 @@ pub(crate) async fn join(
             || !membership::commits::may_repeat_addition(welcome, decision, &own);
         let told = RoomEvent::Added { by: is_author.then_some(by), accounts: vec![own] };
         let time = EventTime::At { time: order::believed(decision.time, welcome.received), id: None };
-        room_events::put(tx, &room.room, Some(by), &told, time).await?;
+        room_events::put(tx, &room.room, Some(by), &told, time)?;
     }
     tx.joining = Some(room.room);
-    drain(tx, &mut room).await?;
-    drain_with(tx, &peer.unwrap_or(request.account)).await?;
-    membership::received_cards::after_joining(tx, &request.account).await?;
-    let room = room::by_id(tx.vault.db()?, &room.room).await?.unwrap_or(room);
+    drain(tx, &mut room)?;
+    drain_with(tx, &peer.unwrap_or(request.account))?;
+    membership::received_cards::after_joining(tx, &request.account)?;
+    let room = room::by_id(tx.vault.db()?, &room.room)?.unwrap_or(room);
     if room.is_over() {
         // The removal has waited with the invitation.
-        return emit_room_changed(tx, &room).await;
+        return emit_room_changed(tx, &room);
     }
-    Box::pin(offers::reconsider(tx, &room)).await?;
-    devices::reconcile(tx, &room.room, &own, Urgency::Soon).await?;
+    offers::reconsider(tx, &room)?;
+    devices::reconcile(tx, &room.room, &own, Urgency::Soon)?;
     if welcome.claim.peek().is_ok_and(|claim| !inviter.is_active(&claim.device)) {
         // The device that replaces it was announced when this one was not in the room yet.
-        devices::reconcile(tx, &room.room, &inviter.id(), Urgency::Soon).await?;
+        devices::reconcile(tx, &room.room, &inviter.id(), Urgency::Soon)?;
     }
     if request.dropped > 0 && room.kind != RoomKind::Own {
-        report_dropped(tx, &room, request).await?;
+        report_dropped(tx, &room, request)?;
     }
-    emit_room_changed(tx, &room).await
+    emit_room_changed(tx, &room)
 }
 
 /// Checks whether a recovered device, or the account's only one, enters a chat of the account for the first time, by the invitation of
 /// another account. The earlier devices may be lost even if they are not revoked, and this device's receipts would cover what waits for them.
-async fn replaces_device(
+fn replaces_device(
     tx: &mut ClientTx<'_>,
     request: &RequestRow,
     welcome: &WelcomeDelivery,
@@ -200,28 +198,27 @@ async fn replaces_device(
             && welcome.invited.iter().all(|invited| invited.device != leaf.device)
     };
     match chat {
-        Some(chat) => lineage::is_new_device(tx, chat).await,
+        Some(chat) => lineage::is_new_device(tx, chat),
         None => Ok(leaves.iter().any(is_earlier)),
     }
 }
 
 /// Asks the others for their markers and settings if this device is behind, or has dropped items with a declined invitation. They cannot
 /// know either.
-async fn ask_for_missed(tx: &mut ClientTx<'_>, room: &RoomRow, is_behind: bool) -> Result<(), ClientError> {
+fn ask_for_missed(tx: &mut ClientTx<'_>, room: &RoomRow, is_behind: bool) -> Result<(), ClientError> {
     let db = tx.vault.db()?;
-    let was_declined =
-        room.is_group() && records::find(db, &format!("refused/{}", room.room)).await?.is_some();
+    let was_declined = room.is_group() && records::find(db, &format!("refused/{}", room.room))?.is_some();
     if is_behind || was_declined {
-        sent_counts::want_marker(db, &room.room, Marker::Asking).await?;
+        sent_counts::want_marker(db, &room.room, Marker::Asking)?;
     }
     if was_declined {
-        lost_states::begin(db, &room.room, false, tx.now).await?;
+        lost_states::begin(db, &room.room, false, tx.now)?;
     }
     Ok(())
 }
 
 /// Stores when this device has entered a room of a group, and which ancestors the invitation names.
-async fn record_entry(
+fn record_entry(
     tx: &mut ClientTx<'_>,
     room: &RoomRow,
     welcome: &WelcomeDelivery,
@@ -229,22 +226,22 @@ async fn record_entry(
     was_member: bool,
 ) -> Result<(), ClientError> {
     let time = order::believed(decision.time, welcome.received);
-    membership::apply::entered(tx, &room.chat, time).await?;
+    membership::apply::entered(tx, &room.chat, time)?;
     let is_further_device = lineage::entered(tx, &room.room).contains(&tx.owner.account.id());
     if !was_member && !is_further_device {
-        member_since::put(tx.vault.db()?, &room.room, time, tx.now).await?;
+        member_since::put(tx.vault.db()?, &room.room, time, tx.now)?;
     }
     if let Some(continues) = welcome.claim.peek().ok().and_then(|claim| claim.continues)
         && continues.room == room.room
     {
-        claimed_ancestors::put(tx.vault.db()?, &continues).await?;
+        claimed_ancestors::put(tx.vault.db()?, &continues)?;
     }
     Ok(())
 }
 
 /// Stores the members of a joined room, and makes it a part of its chat. `before` is what was known of it, and
 /// `known_as` is the room that it continues, or else itself.
-async fn enter_chat(
+fn enter_chat(
     tx: &mut ClientTx<'_>,
     room: RoomRow,
     before: Option<&RoomRow>,
@@ -255,59 +252,55 @@ async fn enter_chat(
     let id = room.room;
     if let Some(before) = before {
         if before.is_over() {
-            missing::forget(tx.vault.db()?, &id).await?;
+            missing::forget(tx.vault.db()?, &id)?;
         }
         if before.is_current() {
-            compare_members(tx, before, leaves).await?;
+            compare_members(tx, before, leaves)?;
         }
     }
-    after_commit::record(tx, &id).await?;
+    after_commit::record(tx, &id)?;
     if room.is_group() {
-        switch::relink_as_of(tx, known_as, invited).await?;
+        switch::relink_as_of(tx, known_as, invited)?;
     }
-    let room = room::by_id(tx.vault.db()?, &id).await?.unwrap_or(room);
+    let room = room::by_id(tx.vault.db()?, &id)?.unwrap_or(room);
     if room.is_current() {
-        switch::end_reentries(tx, &room, &room).await?;
-        membership::apply::enforce(tx, &room).await?;
-        lost_messages::compare(tx, &id).await?;
+        switch::end_reentries(tx, &room, &room)?;
+        membership::apply::enforce(tx, &room)?;
+        lost_messages::compare(tx, &id)?;
     }
-    returns::reopen(tx, &room, before.is_some_and(RoomRow::is_over)).await?;
+    returns::reopen(tx, &room, before.is_some_and(RoomRow::is_over))?;
     Ok(room)
 }
 
 /// Stores and shows who has come and gone while this device was out of the current room.
-async fn compare_members(
-    tx: &mut ClientTx<'_>,
-    room: &RoomRow,
-    leaves: &[Member],
-) -> Result<(), ClientError> {
-    let before = members::list(tx.vault.db()?, &room.room).await?;
+fn compare_members(tx: &mut ClientTx<'_>, room: &RoomRow, leaves: &[Member]) -> Result<(), ClientError> {
+    let before = members::list(tx.vault.db()?, &room.room)?;
     let mut now: BTreeSet<_> = leaves.iter().map(|leaf| leaf.account).collect();
     let gone: Vec<_> = before
         .iter()
         .map(|member| (member.row.account, member.row.role))
         .filter(|(account, _)| !now.remove(account))
         .collect();
-    let came = membership::commits::conclude(tx, room, &Vec::from_iter(now), &gone).await?;
+    let came = membership::commits::conclude(tx, room, &Vec::from_iter(now), &gone)?;
     let gone: Vec<_> = gone.into_iter().map(|(account, _)| account).collect();
     // Without itself among the members, the device has nothing to compare with.
     if came.contains(&tx.owner.account.id()) {
         return Ok(());
     }
-    membership::newcomers::note(tx, room, came.iter().copied().collect()).await?;
+    membership::newcomers::note(tx, room, came.iter().copied().collect())?;
     let removed = (!gone.is_empty()).then_some(RoomEvent::Removed { by: None, accounts: gone });
     let added = (!came.is_empty()).then_some(RoomEvent::Added { by: None, accounts: came });
     for event in [removed, added].iter().flatten() {
-        room_events::put(tx, &room.room, None, event, EventTime::Decided(None)).await?;
+        room_events::put(tx, &room.room, None, event, EventTime::Decided(None))?;
     }
     Ok(())
 }
 
 /// Marks an invite link as joined.
-async fn finish_link_join(tx: &mut ClientTx<'_>, asked: JoinRow, room: &RoomId) -> Result<(), ClientError> {
+fn finish_link_join(tx: &mut ClientTx<'_>, asked: JoinRow, room: &RoomId) -> Result<(), ClientError> {
     let (outcome, reason) = (None, None);
     let joined = JoinRow { state: JoinState::Joined, outcome, reason, room: Some(*room), ..asked };
-    joins::put(tx.vault.db()?, &joined).await?;
+    joins::put(tx.vault.db()?, &joined)?;
     tx.emit(Event::Join(joined.shown()));
     Ok(())
 }
@@ -377,26 +370,22 @@ fn check_leaves(state: &Room, own: &Account, inviter: &Account, is_back: bool) -
 }
 
 /// Deletes a direct room that was created here and to which the peer was not invited yet.
-async fn drop_unpublished_room(tx: &mut ClientTx<'_>, peer: &AccountId) -> Result<(), ClientError> {
-    let Some(founding) = direct_rooms::find(tx.vault.db()?, peer).await? else { return Ok(()) };
+fn drop_unpublished_room(tx: &mut ClientTx<'_>, peer: &AccountId) -> Result<(), ClientError> {
+    let Some(founding) = direct_rooms::find(tx.vault.db()?, peer)? else { return Ok(()) };
     if let Some((room, _)) = founding.room {
-        if own_commits::of_room(tx.vault.db()?, &room).await?.is_some() {
+        if own_commits::of_room(tx.vault.db()?, &room)?.is_some() {
             // The hub may have decided the commit already. It is asked again, and then there are
             // two rooms.
             return Ok(());
         }
         tx.vault.delete_room(&room)?;
-        room::remove(tx.vault.db()?, &room).await?;
+        room::remove(tx.vault.db()?, &room)?;
     }
-    direct_rooms::remove(tx.vault.db()?, peer).await?;
+    direct_rooms::remove(tx.vault.db()?, peer)?;
     Ok(())
 }
 
-async fn report_dropped(
-    tx: &mut ClientTx<'_>,
-    room: &RoomRow,
-    request: &RequestRow,
-) -> Result<(), ClientError> {
+fn report_dropped(tx: &mut ClientTx<'_>, room: &RoomRow, request: &RequestRow) -> Result<(), ClientError> {
     let reason = format!(
         "{} more messages came before the request was accepted than this device keeps; ask for them again",
         request.dropped
@@ -417,24 +406,24 @@ async fn report_dropped(
         body_hash: None,
     };
     let now = tx.now;
-    if let Some(local) = message::insert_incoming(tx.vault.db()?, &line, now).await? {
-        tx.emit_message(local).await?;
+    if let Some(local) = message::insert_incoming(tx.vault.db()?, &line, now)? {
+        tx.emit_message(local)?;
     }
     Ok(())
 }
 
 /// Compares a group with the relay if its invitation has waited. Later commits may have expired, or a restore may have lost the room.
-async fn compare_if_late(
+fn compare_if_late(
     tx: &mut ClientTx<'_>,
     room: &RoomRow,
     welcome: &WelcomeDelivery,
     may_be_lost: bool,
 ) -> Result<(), ClientError> {
     if may_be_lost {
-        roster_checks::suspect(tx.vault.db()?, Some(&room.room), tx.now).await?;
+        roster_checks::suspect(tx.vault.db()?, Some(&room.room), tx.now)?;
     }
     if room.is_group() && (may_be_lost || tx.time() > welcome.received.after(FRESH_MS)) {
-        tx.compare_rooms_soon().await?;
+        tx.compare_rooms_soon()?;
     }
     Ok(())
 }

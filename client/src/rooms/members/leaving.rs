@@ -38,7 +38,7 @@ const OTHERS_WAIT_MS: u64 = 3_000;
 pub(crate) const LEFT: &str = "you left the room";
 
 /// Processes a member's leave claim, which they made at `time`.
-pub(crate) async fn take(
+pub(crate) fn take(
     tx: &mut ClientTx<'_>,
     room: &mut RoomRow,
     sender: &AccountId,
@@ -46,7 +46,7 @@ pub(crate) async fn take(
     time: Millis,
 ) -> Result<(), ClientError> {
     // The commit that carries out the claim may have overtaken it.
-    if room.is_over() || members::find(tx.vault.db()?, &room.room, sender).await?.is_none() {
+    if room.is_over() || members::find(tx.vault.db()?, &room.room, sender)?.is_none() {
         return Ok(());
     }
     let (state, _) = tx.vault.room(&room.room)?;
@@ -62,17 +62,17 @@ pub(crate) async fn take(
             Ok(())
         }
         // Another device of this account left for all of them.
-        Ok(_) if *sender == tx.owner.account.id() => close(tx, room, time).await,
+        Ok(_) if *sender == tx.owner.account.id() => close(tx, room, time),
         Ok(_) if !room.is_current() => {
-            membership::apply::left(tx, room, sender, time).await?;
-            membership::apply::enforce(tx, room).await
+            membership::apply::left(tx, room, sender, time)?;
+            membership::apply::enforce(tx, room)
         }
         Ok(_) => {
             let own = tx.owner.account.id();
-            let role = members::find(tx.vault.db()?, &room.room, &own).await?.map(|member| member.role);
+            let role = members::find(tx.vault.db()?, &room.room, &own)?.map(|member| member.role);
             let due = tx.now.after(commit_delay(role.unwrap_or(Role::Member), rand::random()));
             let leaving = Leaving { account: *sender, claim, due, time };
-            members::put_leaving(tx.vault.db()?, &room.room, &leaving).await?;
+            members::put_leaving(tx.vault.db()?, &room.room, &leaving)?;
             tx.work = true;
             Ok(())
         }
@@ -85,15 +85,11 @@ pub(crate) async fn take(
 }
 
 /// Closes a room that the user has left at `time`. Repeated claims keep that time, so that they do not outweigh a later addition.
-pub(crate) async fn close(
-    tx: &mut ClientTx<'_>,
-    room: &mut RoomRow,
-    time: Millis,
-) -> Result<(), ClientError> {
-    let mut own = memberships::of(tx.vault.db()?, &room.chat, &tx.owner.account.id()).await?.membership;
+pub(crate) fn close(tx: &mut ClientTx<'_>, room: &mut RoomRow, time: Millis) -> Result<(), ClientError> {
+    let mut own = memberships::of(tx.vault.db()?, &room.chat, &tx.owner.account.id())?.membership;
     own.time = own.time.max(time);
-    memberships::put(tx.vault.db()?, &room.chat, &own, None).await?;
-    closed::close(tx, room, RoomState::Left, LEFT).await
+    memberships::put(tx.vault.db()?, &room.chat, &own, None)?;
+    closed::close(tx, room, RoomState::Left, LEFT)
 }
 
 fn commit_delay(role: Role, chance: u16) -> u64 {
@@ -105,39 +101,39 @@ fn commit_delay(role: Role, chance: u16) -> u64 {
 }
 
 /// Queues a leave claim of this account for the current state of the room.
-pub(crate) async fn queue_leave_claim(tx: &mut ClientTx<'_>, room: &RoomRow) -> Result<(), ClientError> {
+pub(crate) fn queue_leave_claim(tx: &mut ClientTx<'_>, room: &RoomRow) -> Result<(), ClientError> {
     let owner = tx.owner;
     let (state, _) = tx.vault.room(&room.room)?;
     let claim = state.leave_claim(&owner.device).map_err(|error| ClientError::Room {
         doing: format!("leave room {}", room.room),
         why: error.to_string(),
     })?;
-    let left = memberships::of(tx.vault.db()?, &room.chat, &owner.account.id()).await?.membership.time;
+    let left = memberships::of(tx.vault.db()?, &room.chat, &owner.account.id())?.membership.time;
     let extras = Extras { written: Some(left), ..Extras::default() };
     let content = MimiContent::leave(rand::random(), &claim).with_extras(&extras).to_cbor();
-    tx.queue_control(&room.room, &content).await.map(drop)
+    tx.queue_control(&room.room, &content).map(drop)
 }
 
 /// Queues a new leave claim if this device is still in the room after a commit, unless one is still
 /// waiting.
-pub(crate) async fn renew_leave_claim(tx: &mut ClientTx<'_>, room: &RoomRow) -> Result<(), ClientError> {
-    if outbox::waits_in(tx.vault.db()?, &room.room).await? {
+pub(crate) fn renew_leave_claim(tx: &mut ClientTx<'_>, room: &RoomRow) -> Result<(), ClientError> {
+    if outbox::waits_in(tx.vault.db()?, &room.room)? {
         return Ok(());
     }
-    queue_leave_claim(tx, room).await
+    queue_leave_claim(tx, room)
 }
 
 /// Answers the invitation to a successor of a room that the user has left, with a leave claim for the new leaves. The inviter may have
 /// missed the leave, and may lack the right to remove anybody.
-pub(crate) async fn answer_invitation(
+pub(crate) fn answer_invitation(
     tx: &mut ClientTx<'_>,
     previous: &RoomId,
     request: &RequestRow,
 ) -> Result<(), ClientError> {
-    if room::current(tx.vault.db()?, previous).await?.is_some_and(|room| room.state == RoomState::Left)
-        && let Some(welcome) = requests::welcome(tx.vault.db()?, &request.room).await?
+    if room::current(tx.vault.db()?, previous)?.is_some_and(|room| room.state == RoomState::Left)
+        && let Some(welcome) = requests::welcome(tx.vault.db()?, &request.room)?
         && let Ok(room) = Observer::from_group_info(&welcome.group_info)
-        && let Some(inviter) = tx.account_of(&request.account).await?
+        && let Some(inviter) = tx.account_of(&request.account)?
     {
         let account = tx.owner.account.id();
         let own = room.members().into_iter().filter(|leaf| leaf.member.account == account);
@@ -146,7 +142,7 @@ pub(crate) async fn answer_invitation(
         leaves.extend(unconfirmed_leaves(tx, previous).first().filter(|_| leaves.len() < MAX_DEVICES));
         let leaves = List::new(leaves).unwrap_or_default();
         let claim = tx.owner.device.sign(&LeaveClaim { room: request.room, account, leaves, home: None });
-        moved_accounts::queue_card(tx.vault.db()?, &inviter, inviter.home(), &Card::Readmit(claim)).await?;
+        moved_accounts::queue_card(tx.vault.db()?, &inviter, inviter.home(), &Card::Readmit(claim))?;
         tx.work = true;
     }
     Ok(())
@@ -154,13 +150,13 @@ pub(crate) async fn answer_invitation(
 
 /// Drops the messages that have waited with an invitation, if it only repeats the membership that the user has ended in `left`. Members
 /// do not stop sending while somebody who has left is in the room, so their authors may have known of the leave.
-pub(crate) async fn drop_later_messages(
+pub(crate) fn drop_later_messages(
     tx: &mut ClientTx<'_>,
     left: &RoomRow,
     welcome: &WelcomeDelivery,
 ) -> Result<(), ClientError> {
     let (db, own) = (tx.vault.db()?, tx.owner.account.id());
-    let ended = memberships::of(db, &left.chat, &own).await?.membership.time;
+    let ended = memberships::of(db, &left.chat, &own)?.membership.time;
     let is_repetition = |welcome: &WelcomeDelivery| {
         let stated = commit_data(&welcome.decided.commit).and_then(|data| data.memberships);
         stated.unwrap_or_default().iter().any(|added| added.account == own && added.time <= ended)
@@ -170,12 +166,12 @@ pub(crate) async fn drop_later_messages(
     }
     let mut after = 0;
     loop {
-        let page = deferred::next(db, &welcome.room, after, PAGE).await?;
+        let page = deferred::next(db, &welcome.room, after, PAGE)?;
         let Some(last) = page.last() else { return Ok(()) };
         after = last.id;
         for held in &page {
             match &held.item {
-                Delivery::Message(_) => deferred::remove(db, held.id).await?,
+                Delivery::Message(_) => deferred::remove(db, held.id)?,
                 // The remaining items belong to a new membership.
                 Delivery::Welcome(later) if !is_repetition(later) => return Ok(()),
                 _ => {}
@@ -186,30 +182,26 @@ pub(crate) async fn drop_later_messages(
 
 /// Processes the leave claim of a device that has missed commits. The card has no date, and in a former room its leaf may be older than a
 /// later addition, so it counts only in the current room.
-pub(crate) async fn take_card(tx: &mut ClientTx<'_>, signed: Signed<LeaveClaim>) -> Result<(), ClientError> {
+pub(crate) fn take_card(tx: &mut ClientTx<'_>, signed: Signed<LeaveClaim>) -> Result<(), ClientError> {
     if let Ok(LeaveClaim { room, account, home: None, .. }) = signed.peek()
-        && let Some(mut room) = room::by_id(tx.vault.db()?, &room).await?
+        && let Some(mut room) = room::by_id(tx.vault.db()?, &room)?
         && room.is_group()
         && room.is_current()
         && tx.vault.room(&room.room).is_ok_and(|(state, _)| state.check_leave(&signed).is_ok())
     {
-        let added = memberships::of(tx.vault.db()?, &room.chat, &account).await?.membership.time;
-        take(tx, &mut room, &account, signed, added).await?;
+        let added = memberships::of(tx.vault.db()?, &room.chat, &account)?.membership.time;
+        take(tx, &mut room, &account, signed, added)?;
     }
     Ok(())
 }
 
 /// Processes the answer to an invitation. It does not count if somebody has added or removed the person since the leave.
-pub(crate) async fn take_answer(
-    tx: &mut ClientTx<'_>,
-    signed: &Signed<LeaveClaim>,
-) -> Result<(), ClientError> {
+pub(crate) fn take_answer(tx: &mut ClientTx<'_>, signed: &Signed<LeaveClaim>) -> Result<(), ClientError> {
     let Ok(LeaveClaim { room, account, leaves, home: None }) = signed.peek() else { return Ok(()) };
     let db = tx.vault.db()?;
-    let Some(mut room) = room::by_id(db, &room).await?.filter(RoomRow::is_group) else { return Ok(()) };
-    let Some(succession) = successors::find(db, &room.room).await? else { return Ok(()) };
-    let (known, moved) =
-        (memberships::of(db, &room.chat, &account).await?, room::created(db, &room.room).await?);
+    let Some(mut room) = room::by_id(db, &room)?.filter(RoomRow::is_group) else { return Ok(()) };
+    let Some(succession) = successors::find(db, &room.room)? else { return Ok(()) };
+    let (known, moved) = (memberships::of(db, &room.chat, &account)?, room::created(db, &room.room)?);
     let moved = tx.relay_time(moved);
     let Ok((state, _)) = tx.vault.room(&room.room) else { return Ok(()) };
     if state.check_leave(signed).is_err() {
@@ -220,7 +212,7 @@ pub(crate) async fn take_answer(
         return Ok(());
     };
     // Nobody removes a revoked device from a former room.
-    if !room.is_current() && !devices::is_active(tx, &account, &signer.device).await? {
+    if !room.is_current() && !devices::is_active(tx, &account, &signer.device)? {
         return Ok(());
     }
     // Of several devices, the one that answers may not know that another one has joined again.
@@ -237,14 +229,14 @@ pub(crate) async fn take_answer(
         state => state == MembershipState::Left,
     };
     if counts {
-        take(tx, &mut room, &account, signed.clone(), moved).await?;
+        take(tx, &mut room, &account, signed.clone(), moved)?;
     }
     Ok(())
 }
 
 /// Repeats the leave claim if the leaf that a roster still lists is the one that has left. A restore may have lost the claim, or it may
 /// have expired. Returns `false` if it is another leaf.
-pub(crate) async fn repeat(
+pub(crate) fn repeat(
     tx: &mut ClientTx<'_>,
     room: &RoomRow,
     listed: &[PublicKey],
@@ -253,15 +245,12 @@ pub(crate) async fn repeat(
         return Ok(false);
     }
     // A client of 0.3.0 would take the repetition for an answer to the invitation to a successor.
-    for request in requests::open(tx.vault.db()?).await? {
-        if successors::find(tx.vault.db()?, &request.room)
-            .await?
-            .is_some_and(|next| next.previous == room.room)
-        {
+    for request in requests::open(tx.vault.db()?)? {
+        if successors::find(tx.vault.db()?, &request.room)?.is_some_and(|next| next.previous == room.room) {
             return Ok(true);
         }
     }
-    renew_leave_claim(tx, room).await.map(|()| true)
+    renew_leave_claim(tx, room).map(|()| true)
 }
 
 /// Returns the leave claim for a card, by which a device that has missed commits leaves: it can no longer write in the room.

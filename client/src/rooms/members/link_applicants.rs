@@ -54,82 +54,81 @@ pub(crate) fn join_outcome(link: &LinkRow, conditions: &JoinConditions, now: Mil
 }
 
 /// Decides on an applicant whose identity is verified. With `must_wait`, the user decides even if the link needs no approval.
-pub(crate) async fn decide(
+pub(crate) fn decide(
     tx: &mut ClientTx<'_>,
     applicant: ApplicantRow,
     must_wait: bool,
 ) -> Result<(), ClientError> {
     // Only a person undoes a removal. The request may even be older than the removal, because clients repeat it daily.
-    let chat = room::chat_id(tx.vault.db()?, &applicant.room).await?;
-    let known = memberships::of(tx.vault.db()?, &chat, &applicant.account).await?.membership.state;
-    let is_excluded =
-        teams::member(tx.vault.db()?, &chat, &applicant.account, Tie::Excluded).await?.is_some()
-            || shared_links::was_removed(tx.vault.db()?, &applicant).await?;
+    let chat = room::chat_id(tx.vault.db()?, &applicant.room)?;
+    let known = memberships::of(tx.vault.db()?, &chat, &applicant.account)?.membership.state;
+    let is_excluded = teams::member(tx.vault.db()?, &chat, &applicant.account, Tie::Excluded)?.is_some()
+        || shared_links::was_removed(tx.vault.db()?, &applicant)?;
     let was_removed = known == MembershipState::Removed || is_excluded && known != MembershipState::Left;
-    let outcome = match current_outcome(tx, &applicant).await? {
+    let outcome = match current_outcome(tx, &applicant)? {
         JoinOutcome::Admitted if must_wait || was_removed => JoinOutcome::Waits,
         outcome => outcome,
     };
     match outcome {
         JoinOutcome::Admitted => {
-            let_in(tx, applicant).await?;
+            let_in(tx, applicant)?;
         }
         JoinOutcome::Waits => {
             let asking = ApplicantRow { standing: ApplicantState::Asking, ..applicant };
-            shared_links::put_applicant(tx, &asking, 0).await?;
-            send_answer(tx, &asking, outcome).await?;
-            let shown = shown(tx, &asking).await?;
+            shared_links::put_applicant(tx, &asking, 0)?;
+            send_answer(tx, &asking, outcome)?;
+            let shown = shown(tx, &asking)?;
             tx.emit(Event::Applicant(shown));
         }
-        _ => reject(tx, applicant, outcome).await?,
+        _ => reject(tx, applicant, outcome)?,
     }
     Ok(())
 }
 
 /// Admits an applicant: queues a change that adds them to the room, and returns its id.
-pub(crate) async fn let_in(tx: &mut ClientTx<'_>, applicant: ApplicantRow) -> Result<u64, ClientError> {
+pub(crate) fn let_in(tx: &mut ClientTx<'_>, applicant: ApplicantRow) -> Result<u64, ClientError> {
     let (add, now) = (RoomChange::Add { alias: applicant.alias.clone() }, tx.now);
     let account = applicant.account;
-    let change = changes::insert(tx.vault.db()?, &applicant.room, &add, Some(&account), now).await?;
+    let change = changes::insert(tx.vault.db()?, &applicant.room, &add, Some(&account), now)?;
 
     if applicant.standing == ApplicantState::Asking {
-        changes::set_decided(tx.vault.db()?, change).await?;
+        changes::set_decided(tx.vault.db()?, change)?;
     } else {
         let requested = tx.local_time(applicant.received);
-        changes::set_requested(tx.vault.db()?, change, requested).await?;
+        changes::set_requested(tx.vault.db()?, change, requested)?;
     }
     let admitted = ApplicantRow { standing: ApplicantState::Admitted, change: Some(change), ..applicant };
-    shared_links::put_applicant(tx, &admitted, 1).await?;
-    send_answer(tx, &admitted, JoinOutcome::Admitted).await?;
+    shared_links::put_applicant(tx, &admitted, 1)?;
+    send_answer(tx, &admitted, JoinOutcome::Admitted)?;
     tx.work = true;
     Ok(change)
 }
 
 /// Refuses an applicant.
-pub(crate) async fn reject(
+pub(crate) fn reject(
     tx: &mut ClientTx<'_>,
     applicant: ApplicantRow,
     outcome: JoinOutcome,
 ) -> Result<(), ClientError> {
     let over = ApplicantRow { standing: ApplicantState::Over, ..applicant };
-    shared_links::put_applicant(tx, &over, 0).await?;
-    send_answer(tx, &over, outcome).await
+    shared_links::put_applicant(tx, &over, 0)?;
+    send_answer(tx, &over, outcome)
 }
 
 /// Withdraws an admission, because the applicant could not be added.
-pub(crate) async fn take_back(tx: &mut ClientTx<'_>, applicant: ApplicantRow) -> Result<(), ClientError> {
-    shared_links::put_applicant(tx, &applicant, -1).await?;
-    let outcome = match current_outcome(tx, &applicant).await? {
+pub(crate) fn take_back(tx: &mut ClientTx<'_>, applicant: ApplicantRow) -> Result<(), ClientError> {
+    shared_links::put_applicant(tx, &applicant, -1)?;
+    let outcome = match current_outcome(tx, &applicant)? {
         JoinOutcome::Waits | JoinOutcome::Admitted => JoinOutcome::Refused,
         why => why,
     };
-    reject(tx, applicant, outcome).await
+    reject(tx, applicant, outcome)
 }
 
 /// Returns the applicant in the form that is shown to the user.
-pub(crate) async fn shown(tx: &mut ClientTx<'_>, applicant: &ApplicantRow) -> Result<Applicant, ClientError> {
-    let room = room::chat_id(tx.vault.db()?, &applicant.room).await?;
-    let info = profiles::find(tx.vault.db()?, &room).await?;
+pub(crate) fn shown(tx: &mut ClientTx<'_>, applicant: &ApplicantRow) -> Result<Applicant, ClientError> {
+    let room = room::chat_id(tx.vault.db()?, &applicant.room)?;
+    let info = profiles::find(tx.vault.db()?, &room)?;
     Ok(Applicant {
         room,
         room_name: info.map(|info| info.name),
@@ -140,24 +139,20 @@ pub(crate) async fn shown(tx: &mut ClientTx<'_>, applicant: &ApplicantRow) -> Re
     })
 }
 
-async fn current_outcome(
-    tx: &mut ClientTx<'_>,
-    applicant: &ApplicantRow,
-) -> Result<JoinOutcome, ClientError> {
-    let Some(link) = invite_links::by_id(tx.vault.db()?, applicant.link).await? else {
+fn current_outcome(tx: &mut ClientTx<'_>, applicant: &ApplicantRow) -> Result<JoinOutcome, ClientError> {
+    let Some(link) = invite_links::by_id(tx.vault.db()?, applicant.link)? else {
         return Ok(JoinOutcome::Revoked);
     };
-    let conditions = conditions(tx, applicant).await?;
+    let conditions = conditions(tx, applicant)?;
     let link = LinkRow { approve: link.needs_approval(&tx.owner.account.now()), ..link };
     Ok(join_outcome(&link, &conditions, tx.now))
 }
 
-async fn conditions(tx: &mut ClientTx<'_>, applicant: &ApplicantRow) -> Result<JoinConditions, ClientError> {
+fn conditions(tx: &mut ClientTx<'_>, applicant: &ApplicantRow) -> Result<JoinConditions, ClientError> {
     let closed = JoinConditions { may_add: false, member: false, banned: false, full: false };
-    let usable = room::by_id(tx.vault.db()?, &applicant.room)
-        .await?
+    let usable = room::by_id(tx.vault.db()?, &applicant.room)?
         .is_some_and(|room| room.is_in_use() && room.is_current());
-    if !usable || !desync::check(tx, &applicant.room).await? {
+    if !usable || !desync::check(tx, &applicant.room)? {
         return Ok(closed);
     }
     let own = tx.owner.account.id();
@@ -171,14 +166,14 @@ async fn conditions(tx: &mut ClientTx<'_>, applicant: &ApplicantRow) -> Result<J
     })
 }
 
-async fn send_answer(
+fn send_answer(
     tx: &mut ClientTx<'_>,
     applicant: &ApplicantRow,
     outcome: JoinOutcome,
 ) -> Result<(), ClientError> {
     let card = Card::JoinAnswer(JoinAnswer { outcome });
     let sealed = seal_card(&applicant.reply, &card).map_err(|error| failed("answer an applicant", &error))?;
-    cards::push(tx.vault.db()?, &applicant.account, &applicant.alias.domain, &sealed).await?;
+    cards::push(tx.vault.db()?, &applicant.account, &applicant.alias.domain, &sealed)?;
     tx.work = true;
     Ok(())
 }

@@ -4,6 +4,7 @@ use posthouse_spec::RoomId;
 use posthouse_spec::room::Role;
 use posthouse_spec::room::RoomContext;
 use posthouse_spec::{AccountId, Domain, Epoch};
+use rusqlite::Connection;
 
 use crate::error::{ClientError, VaultError};
 use crate::model::room_change::{ChangeState, RoomChange, Who};
@@ -11,7 +12,6 @@ use crate::model::room_summary::RoomState;
 use crate::rooms::client_tx::ClientTx;
 use crate::rooms::moving::succession_rules;
 use crate::rooms::repair::desync;
-use crate::vault::db::sql::SqliteConnection;
 use crate::vault::people::{deleted_accounts, suspensions};
 use crate::vault::rooms::changes::ChangeRow;
 use crate::vault::rooms::room::RoomRow;
@@ -26,21 +26,18 @@ const RETRY_AFTER_MS: u64 = 5_000;
 
 /// Returns the roles and rules of a room as people have decided them. A founder who only acts as an owner has their former role, so that
 /// the next move does not make them one for good.
-pub(crate) async fn decided_context(
-    db: &mut SqliteConnection,
-    room: &RoomId,
-) -> Result<Option<RoomContext>, VaultError> {
-    let Some(context) = contexts::newest(db, room).await? else { return Ok(None) };
-    as_decided(db, room, context).await.map(Some)
+pub(crate) fn decided_context(db: &Connection, room: &RoomId) -> Result<Option<RoomContext>, VaultError> {
+    let Some(context) = contexts::newest(db, room)? else { return Ok(None) };
+    as_decided(db, room, context).map(Some)
 }
 
 /// Does the same for any context of the room.
-pub(crate) async fn as_decided(
-    db: &mut SqliteConnection,
+pub(crate) fn as_decided(
+    db: &Connection,
     room: &RoomId,
     context: RoomContext,
 ) -> Result<RoomContext, VaultError> {
-    Ok(match successors::find(db, room).await?.filter(|succession| succession.is_acting) {
+    Ok(match successors::find(db, room)?.filter(|succession| succession.is_acting) {
         Some(Succession { founder, role, .. }) => {
             succession_rules::without_acting_owner(context, founder, role)
         }
@@ -49,33 +46,29 @@ pub(crate) async fn as_decided(
 }
 
 /// Checks whether an account owns a room, and does not only act as an owner.
-pub(crate) async fn is_owner(
-    db: &mut SqliteConnection,
-    room: &RoomId,
-    account: &AccountId,
-) -> Result<bool, VaultError> {
-    Ok(decided_context(db, room).await?.is_some_and(|context| context.role(account) == Role::Owner))
+pub(crate) fn is_owner(db: &Connection, room: &RoomId, account: &AccountId) -> Result<bool, VaultError> {
+    Ok(decided_context(db, room)?.is_some_and(|context| context.role(account) == Role::Owner))
 }
 
 /// Checks whether an account is a plain member who acts as an owner of a successor.
-pub(crate) async fn is_acting_member(
-    db: &mut SqliteConnection,
+pub(crate) fn is_acting_member(
+    db: &Connection,
     room: &RoomId,
     account: &AccountId,
 ) -> Result<bool, VaultError> {
-    let succession = successors::find(db, room).await?;
+    let succession = successors::find(db, room)?;
     Ok(succession
         .is_some_and(|found| found.is_acting && found.founder == *account && found.role == Role::Member))
 }
 
 /// Notes that the founder of a successor has stepped down. From now on, only a person can make them an owner.
-pub(crate) async fn after_commit(
+pub(crate) fn after_commit(
     tx: &mut ClientTx<'_>,
     room: &RoomRow,
     context: &RoomContext,
 ) -> Result<(), ClientError> {
     if let Some(succession) =
-        successors::find(tx.vault.db()?, &room.room).await?.filter(|succession| succession.is_acting)
+        successors::find(tx.vault.db()?, &room.room)?.filter(|succession| succession.is_acting)
         && context.role(&succession.founder) != Role::Owner
     {
         let now = tx.now;
@@ -84,29 +77,24 @@ pub(crate) async fn after_commit(
             &room.room,
             &Succession { is_acting: false, ..succession },
             Some(now),
-        )
-        .await?;
+        )?;
     }
     Ok(())
 }
 
 /// Checks whether a member is deleted, suspended, or out of the team with which they came.
-pub(crate) async fn is_gone(
-    db: &mut SqliteConnection,
-    room: &RoomRow,
-    account: &AccountId,
-) -> Result<bool, VaultError> {
-    let home = members::find(db, &room.room, account).await?.map(|member| member.home);
-    Ok(deleted_accounts::find(db, account).await?.is_some()
-        || suspensions::relay(db, account).await?.is_some_and(|relay| home.is_none_or(|home| home == relay))
-        || teams::member(db, &room.chat, account, Tie::Left).await?.is_some())
+pub(crate) fn is_gone(db: &Connection, room: &RoomRow, account: &AccountId) -> Result<bool, VaultError> {
+    let home = members::find(db, &room.room, account)?.map(|member| member.home);
+    Ok(deleted_accounts::find(db, account)?.is_some()
+        || suspensions::relay(db, account)?.is_some_and(|relay| home.is_none_or(|home| home == relay))
+        || teams::member(db, &room.chat, account, Tie::Left)?.is_some())
 }
 
 /// Checks whether all owners of a room are gone, so that a member may take it over.
-pub(crate) async fn are_gone(db: &mut SqliteConnection, room: &RoomRow) -> Result<bool, VaultError> {
-    let Some(context) = decided_context(db, &room.room).await? else { return Ok(false) };
+pub(crate) fn are_gone(db: &Connection, room: &RoomRow) -> Result<bool, VaultError> {
+    let Some(context) = decided_context(db, &room.room)? else { return Ok(false) };
     for owner in context.owners.iter() {
-        if !is_gone(db, room, owner).await? && memberships::belongs(db, room, owner).await? {
+        if !is_gone(db, room, owner)? && memberships::belongs(db, room, owner)? {
             return Ok(false);
         }
     }
@@ -115,16 +103,16 @@ pub(crate) async fn are_gone(db: &mut SqliteConnection, room: &RoomRow) -> Resul
 
 /// Checks whether the founder of a successor is removed or deleted, and has not invited an owner. Nobody else in that room can invite one,
 /// or remove the founder.
-pub(crate) async fn is_orphaned(db: &mut SqliteConnection, room: &RoomRow) -> Result<bool, VaultError> {
-    let Some(context) = contexts::newest(db, &room.current).await? else { return Ok(false) };
+pub(crate) fn is_orphaned(db: &Connection, room: &RoomRow) -> Result<bool, VaultError> {
+    let Some(context) = contexts::newest(db, &room.current)? else { return Ok(false) };
     let mut is_awaited = false;
     for owner in context.owners.iter() {
-        if deleted_accounts::find(db, owner).await?.is_some() {
+        if deleted_accounts::find(db, owner)?.is_some() {
             continue;
         }
-        if awaited_members::find(db, &room.chat, owner).await?.is_some() {
+        if awaited_members::find(db, &room.chat, owner)?.is_some() {
             is_awaited = true;
-        } else if memberships::belongs(db, room, owner).await? {
+        } else if memberships::belongs(db, room, owner)? {
             return Ok(false);
         }
     }
@@ -133,44 +121,42 @@ pub(crate) async fn is_orphaned(db: &mut SqliteConnection, room: &RoomRow) -> Re
 
 /// Checks whether a member, who is now at the relay `at`, has left the organisation for which they are in a group: its team, or
 /// its relay while suspended.
-pub(crate) async fn has_left(
+pub(crate) fn has_left(
     tx: &mut ClientTx<'_>,
     room: &RoomRow,
     account: &AccountId,
     at: &Domain,
 ) -> Result<bool, VaultError> {
-    let home = members::find(tx.vault.db()?, &room.room, account).await?.map(|member| member.home);
+    let home = members::find(tx.vault.db()?, &room.room, account)?.map(|member| member.home);
     if home.as_ref() == Some(at) {
         // They have not moved, or were readmitted.
         return Ok(false);
     }
-    let awaited = awaited_members::find(tx.vault.db()?, &room.chat, account).await?;
+    let awaited = awaited_members::find(tx.vault.db()?, &room.chat, account)?;
     let home = home.or(awaited.map(|awaited| awaited.home));
     // With another home in the group, they were readmitted after the suspension.
-    let was_suspended = suspensions::relay(tx.vault.db()?, account)
-        .await?
+    let was_suspended = suspensions::relay(tx.vault.db()?, account)?
         .is_some_and(|relay| relay != *at && home.is_none_or(|home| home == relay));
     Ok(was_suspended
-        || teams::members(tx.vault.db()?, &room.chat).await?.get(account).is_some_and(|member| {
+        || teams::members(tx.vault.db()?, &room.chat)?.get(account).is_some_and(|member| {
             member.team.0 != *at && matches!(member.tie, Tie::Confirmed | Tie::Vouched | Tie::Left)
         }))
 }
 
 /// Returns to this account's former role in the successors that it has founded. A room needs an owner, so its founder is one until
 /// everybody within reach is invited, and an owner is among them.
-pub(crate) async fn step_down(tx: &mut ClientTx<'_>) -> Result<(), ClientError> {
+pub(crate) fn step_down(tx: &mut ClientTx<'_>) -> Result<(), ClientError> {
     let own = tx.owner.account.id();
-    for (id, succession) in successors::founded_below_owner(tx.vault.db()?, &own).await? {
+    for (id, succession) in successors::founded_below_owner(tx.vault.db()?, &own)? {
         let Succession { role, previous, is_acting, .. } = succession;
         let is_own =
             |room: &RoomRow| room.is_current() && room.state == RoomState::Active && room.first_epoch.0 == 0;
-        if room::by_id(tx.vault.db()?, &id).await?.filter(is_own).is_none() || !desync::check(tx, &id).await?
-        {
+        if room::by_id(tx.vault.db()?, &id)?.filter(is_own).is_none() || !desync::check(tx, &id)? {
             continue;
         }
-        let Some(former) = decided_context(tx.vault.db()?, &previous).await? else { continue };
+        let Some(former) = decided_context(tx.vault.db()?, &previous)? else { continue };
         // The previous room may have got other owners since.
-        let founded = contexts::at(tx.vault.db()?, &id, Epoch(0)).await?.filter(|_| is_acting);
+        let founded = contexts::at(tx.vault.db()?, &id, Epoch(0))?.filter(|_| is_acting);
         let (state, _) = tx.vault.room(&id)?;
         let is_other_owner = |account: &AccountId| {
             let was_owner =
@@ -191,7 +177,7 @@ pub(crate) async fn step_down(tx: &mut ClientTx<'_>) -> Result<(), ClientError> 
             continue;
         }
         let change = RoomChange::Role { member: Who::Account(own), role };
-        let all = changes::of_room(tx.vault.db()?, &id).await?;
+        let all = changes::of_room(tx.vault.db()?, &id)?;
         let is_open = |state| matches!(state, ChangeState::Waiting | ChangeState::Deciding);
         let is_inviting = all.iter().any(|row| row.carried && is_open(row.state) && row.due <= tx.now);
         // A repeated transfer may have left no other owner in the room for a while.
@@ -199,7 +185,7 @@ pub(crate) async fn step_down(tx: &mut ClientTx<'_>) -> Result<(), ClientError> 
             row.state == ChangeState::Refused && row.created.after(RETRY_AFTER_MS) <= tx.now
         };
         if !is_inviting && all.iter().all(|row| row.change != change || is_over(row)) {
-            changes::insert(tx.vault.db()?, &id, &change, Some(&own), tx.now).await?;
+            changes::insert(tx.vault.db()?, &id, &change, Some(&own), tx.now)?;
             tx.work = true;
         }
     }
@@ -207,14 +193,13 @@ pub(crate) async fn step_down(tx: &mut ClientTx<'_>) -> Result<(), ClientError> 
 }
 
 /// Checks whether all owners of a room are deleted. Then only a person may found a successor, because its founder stays an owner.
-pub(crate) async fn are_deleted(db: &mut SqliteConnection, room: &RoomRow) -> Result<bool, VaultError> {
-    for owner in contexts::newest(db, &room.room)
-        .await?
+pub(crate) fn are_deleted(db: &Connection, room: &RoomRow) -> Result<bool, VaultError> {
+    for owner in contexts::newest(db, &room.room)?
         .iter()
         .flat_map(|context| context.owners.to_vec())
         .collect::<Vec<_>>()
     {
-        if deleted_accounts::find(db, &owner).await?.is_none() {
+        if deleted_accounts::find(db, &owner)?.is_none() {
             return Ok(false);
         }
     }

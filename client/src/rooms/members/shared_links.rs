@@ -2,6 +2,7 @@
 
 use posthouse_crypto::SealSecret;
 use posthouse_spec::{AccountId, Alias, DeviceId, EventHash, Millis, RoomId, SealKey};
+use rusqlite::Connection;
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 use zeroize::{ZeroizeOnDrop, Zeroizing};
@@ -10,7 +11,6 @@ use crate::error::VaultError;
 use crate::rooms::client_tx::ClientTx;
 use crate::vault::account::records;
 use crate::vault::db::columns::json_column;
-use crate::vault::db::sql::SqliteConnection;
 use crate::vault::rooms::applicants::{ApplicantRow, ApplicantState};
 use crate::vault::rooms::invite_links::LinkRow;
 use crate::vault::rooms::{applicants, invite_links, room};
@@ -49,46 +49,44 @@ struct SharedApplicant {
     admissions: u32,
 }
 
-async fn value<T: DeserializeOwned>(db: &mut SqliteConnection, name: &str) -> Result<Option<T>, VaultError> {
-    Ok(records::find(db, name)
-        .await?
-        .and_then(|record| serde_json::from_str(&Zeroizing::new(record.value?)).ok()))
+fn value<T: DeserializeOwned>(db: &Connection, name: &str) -> Result<Option<T>, VaultError> {
+    Ok(records::find(db, name)?.and_then(|record| serde_json::from_str(&Zeroizing::new(record.value?)).ok()))
 }
 
 /// Stores a new link for all devices. Returns its number on this one.
-pub(crate) async fn create(tx: &mut ClientTx<'_>, link: &LinkRow, listed: bool) -> Result<u64, VaultError> {
+pub(crate) fn create(tx: &mut ClientTx<'_>, link: &LinkRow, listed: bool) -> Result<u64, VaultError> {
     let LinkRow { room, approve, uses, expires, .. } = *link;
     let head = link.head.unwrap_or_else(|| tx.owner.account.now().head());
     let (maker, secret) = (tx.owner.alias.clone(), HexSecret(hex::encode(link.secret.to_bytes().as_slice())));
     let shared = SharedLink { maker, room, secret, approve, listed, uses, head, expires };
-    records::set(tx.vault.db()?, &link.record, json_column(&Some(shared))?, tx.now).await?;
-    insert(tx, link, listed).await
+    records::set(tx.vault.db()?, &link.record, json_column(&Some(shared))?, tx.now)?;
+    insert(tx, link, listed)
 }
 
-async fn insert(tx: &mut ClientTx<'_>, link: &LinkRow, listed: bool) -> Result<u64, VaultError> {
-    let id = invite_links::insert(tx.vault.db()?, link, tx.now).await?;
-    invite_links::set_listed(tx.vault.db()?, id, listed.then(Vec::new)).await?;
+fn insert(tx: &mut ClientTx<'_>, link: &LinkRow, listed: bool) -> Result<u64, VaultError> {
+    let id = invite_links::insert(tx.vault.db()?, link, tx.now)?;
+    invite_links::set_listed(tx.vault.db()?, id, listed.then(Vec::new))?;
     tx.work = true;
     Ok(id)
 }
 
 /// Stores a verified applicant for all devices. `admissions` is added to the number of the link's uses.
-pub(crate) async fn put_applicant(
+pub(crate) fn put_applicant(
     tx: &mut ClientTx<'_>,
     applicant: &ApplicantRow,
     admissions: i32,
 ) -> Result<(), VaultError> {
     let db = tx.vault.db()?;
-    applicants::put(db, applicant).await?;
-    let Some(link) = invite_links::by_id(db, applicant.link).await? else { return Ok(()) };
+    applicants::put(db, applicant)?;
+    let Some(link) = invite_links::by_id(db, applicant.link)? else { return Ok(()) };
     let ApplicantRow { account, alias, device, reply, asked, received, standing, .. } = applicant.clone();
     let (name, waits) = (format!("{}/{account}", link.record), standing == ApplicantState::Asking);
     // If devices handle one request at once, a decision outweighs a wait, and an admission outweighs "already a member".
     let time = received.after(u64::from(!waits) + 2 * u64::from(admissions.unsigned_abs()));
-    let before = value::<SharedApplicant>(db, &name).await?;
+    let before = value::<SharedApplicant>(db, &name)?;
     let admissions = before.map_or(0, |before| before.admissions).saturating_add_signed(admissions);
     let shared = SharedApplicant { alias, device, reply, asked, received, waits, admissions };
-    records::set(db, &name, json_column(&Some(shared))?, time).await
+    records::set(db, &name, json_column(&Some(shared))?, time)
 }
 
 fn removal_record(link: &LinkRow, account: &AccountId) -> String {
@@ -96,18 +94,18 @@ fn removal_record(link: &LinkRow, account: &AccountId) -> String {
 }
 
 /// Notes a removal with each link of the group, because a later device gets the links and has not seen the removal.
-pub(crate) async fn note_removal(
+pub(crate) fn note_removal(
     tx: &mut ClientTx<'_>,
     chat: &RoomId,
     account: &AccountId,
 ) -> Result<(), VaultError> {
     let db = tx.vault.db()?;
-    for link in invite_links::all(db).await? {
+    for link in invite_links::all(db)? {
         if !link.revoked
             && link.expires.is_none_or(|expires| tx.now < expires)
-            && room::chat_id(db, &link.room).await? == *chat
+            && room::chat_id(db, &link.room)? == *chat
         {
-            records::set(db, &removal_record(&link, account), Some("true".to_owned()), tx.now).await?;
+            records::set(db, &removal_record(&link, account), Some("true".to_owned()), tx.now)?;
             tx.work = true;
         }
     }
@@ -115,30 +113,27 @@ pub(crate) async fn note_removal(
 }
 
 /// Checks whether an applicant was removed from the group while their link was valid.
-pub(crate) async fn was_removed(
-    db: &mut SqliteConnection,
-    applicant: &ApplicantRow,
-) -> Result<bool, VaultError> {
-    let Some(link) = invite_links::by_id(db, applicant.link).await? else { return Ok(false) };
-    Ok(value(db, &removal_record(&link, &applicant.account)).await? == Some(true))
+pub(crate) fn was_removed(db: &Connection, applicant: &ApplicantRow) -> Result<bool, VaultError> {
+    let Some(link) = invite_links::by_id(db, applicant.link)? else { return Ok(false) };
+    Ok(value(db, &removal_record(&link, &applicant.account))? == Some(true))
 }
 
 /// Applies a record of another device. Returns the applicant if it tells of a new one who waits.
-pub(crate) async fn follow(tx: &mut ClientTx<'_>, name: &str) -> Result<Option<ApplicantRow>, VaultError> {
+pub(crate) fn follow(tx: &mut ClientTx<'_>, name: &str) -> Result<Option<ApplicantRow>, VaultError> {
     match name.rsplit_once('/').and_then(|(link, account)| Some((link, account.parse().ok()?))) {
-        Some((link, account)) => follow_applicant(tx.vault.db()?, name, link, account).await,
-        None => follow_link(tx, name).await.map(|()| None),
+        Some((link, account)) => follow_applicant(tx.vault.db()?, name, link, account),
+        None => follow_link(tx, name).map(|()| None),
     }
 }
 
-async fn follow_link(tx: &mut ClientTx<'_>, name: &str) -> Result<(), VaultError> {
+fn follow_link(tx: &mut ClientTx<'_>, name: &str) -> Result<(), VaultError> {
     let db = tx.vault.db()?;
-    match (invite_links::by_record(db, name).await?, value::<SharedLink>(db, name).await?) {
-        (Some(link), Some(_)) => invite_links::set_doubted(db, Some(link.id), false).await,
+    match (invite_links::by_record(db, name)?, value::<SharedLink>(db, name)?) {
+        (Some(link), Some(_)) => invite_links::set_doubted(db, Some(link.id), false),
         (Some(link), None) if !link.revoked => {
             // The device that has revoked it takes it out of the directory.
-            invite_links::set_listed(db, link.id, None).await?;
-            invite_links::revoke(db, link.id, tx.now).await
+            invite_links::set_listed(db, link.id, None)?;
+            invite_links::revoke(db, link.id, tx.now)
         }
         (None, Some(SharedLink { maker, room, secret, approve, listed, uses, head, expires })) => {
             let mut bytes = Zeroizing::new([0; 32]);
@@ -162,25 +157,24 @@ async fn follow_link(tx: &mut ClientTx<'_>, name: &str) -> Result<(), VaultError
                 is_adopted: true,
                 is_doubted: false,
             };
-            insert(tx, &link, listed).await.map(drop)
+            insert(tx, &link, listed).map(drop)
         }
         (_, None) => Ok(()),
     }
 }
 
-async fn follow_applicant(
-    db: &mut SqliteConnection,
+fn follow_applicant(
+    db: &Connection,
     name: &str,
     link: &str,
     account: AccountId,
 ) -> Result<Option<ApplicantRow>, VaultError> {
-    let (Some(link), Some(shared)) = (invite_links::by_record(db, link).await?, value(db, name).await?)
-    else {
+    let (Some(link), Some(shared)) = (invite_links::by_record(db, link)?, value(db, name)?) else {
         return Ok(None);
     };
     let SharedApplicant { alias, device, reply, asked, received, waits, .. } = shared;
-    let room = room::current_id(db, &link.room).await?;
-    let is_news = applicants::find(db, &room, &account).await?.is_none_or(|known| {
+    let room = room::current_id(db, &link.room)?;
+    let is_news = applicants::find(db, &room, &account)?.is_none_or(|known| {
         let is_behind =
             known.standing == ApplicantState::Unchecked || known.standing == ApplicantState::Asking && !waits;
         known.asked < asked || known.asked == asked && is_behind
@@ -199,7 +193,7 @@ async fn follow_applicant(
         change: None,
     };
     if is_news {
-        applicants::put(db, &applicant).await?;
+        applicants::put(db, &applicant)?;
     }
     Ok((is_news && waits).then_some(applicant))
 }

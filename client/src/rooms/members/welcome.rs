@@ -6,6 +6,7 @@ use posthouse_spec::account::{Continues, KeyClaim};
 use posthouse_spec::client::delivery::{Delivery, WelcomeDelivery};
 use posthouse_spec::room::RoomKind;
 use posthouse_spec::{Alias, DeviceId, Millis, PublicKey, RoomId};
+use rusqlite::Connection;
 
 use crate::error::{ClientError, VaultError};
 use crate::model::room_summary::RoomState;
@@ -13,7 +14,6 @@ use crate::rooms::client_tx::ClientTx;
 use crate::rooms::inbound::authorship::IN_TRANSIT_MS;
 use crate::rooms::moving::membership;
 use crate::vault::Tx;
-use crate::vault::db::sql::SqliteConnection;
 use crate::vault::messages::{deferred, order};
 use crate::vault::people::contacts::Relationship;
 use crate::vault::people::requests::{Answer, RequestRow};
@@ -26,13 +26,13 @@ const MAX_HINTED: usize = 8;
 
 /// Processes an invitation. It waits for consent, unless the inviter is a contact. The inviter's
 /// identity is verified before the room is joined.
-pub(crate) async fn take(tx: &mut ClientTx<'_>, welcome: &WelcomeDelivery) -> Result<(), ClientError> {
+pub(crate) fn take(tx: &mut ClientTx<'_>, welcome: &WelcomeDelivery) -> Result<(), ClientError> {
     // An account that left the room or was removed can be invited again, and so can a device whose
     // state of the room is unusable.
-    let here = room::by_id(tx.vault.db()?, &welcome.room).await?;
-    let before = requests::by_room(tx.vault.db()?, &welcome.room).await?;
+    let here = room::by_id(tx.vault.db()?, &welcome.room)?;
+    let before = requests::by_room(tx.vault.db()?, &welcome.room)?;
     let is_void = match &before {
-        Some(before) => is_replaced(tx.vault.db()?, before, welcome).await?,
+        Some(before) => is_replaced(tx.vault.db()?, before, welcome)?,
         None => false,
     };
     if here.as_ref().is_some_and(|room| room.is_in_use()) {
@@ -41,14 +41,12 @@ pub(crate) async fn take(tx: &mut ClientTx<'_>, welcome: &WelcomeDelivery) -> Re
     if let Some(before) = before.filter(|_| !is_void) {
         if before.answer != Answer::Blocked
             && check(tx, welcome).is_ok()
-            && requests::welcome(tx.vault.db()?, &before.room)
-                .await?
-                .is_some_and(|old| is_later(welcome, &old))
+            && requests::welcome(tx.vault.db()?, &before.room)?.is_some_and(|old| is_later(welcome, &old))
         {
             // It counts if the commits that wait before it remove this device.
-            tx.defer(&before.room, &Delivery::Welcome(welcome.clone())).await?;
+            tx.defer(&before.room, &Delivery::Welcome(welcome.clone()))?;
         }
-        return accept_if_added_again(tx, &before, welcome).await;
+        return accept_if_added_again(tx, &before, welcome);
     }
     let claim = match check(tx, welcome) {
         Ok(claim) => claim,
@@ -59,13 +57,13 @@ pub(crate) async fn take(tx: &mut ClientTx<'_>, welcome: &WelcomeDelivery) -> Re
         }
     };
     if let Some(former) = here.as_ref().filter(|room| !room.is_current())
-        && memberships::is_out(tx.vault.db()?, &former.chat, &claim.claimant).await?
+        && memberships::is_out(tx.vault.db()?, &former.chat, &claim.claimant)?
     {
         // Somebody who was removed has stayed behind in a former room.
         return Ok(());
     }
     let own = tx.owner.account.now();
-    let (_, standing) = contacts::alias_and_standing(tx.vault.db()?, &claim.claimant).await?;
+    let (_, standing) = contacts::alias_and_standing(tx.vault.db()?, &claim.claimant)?;
     let room = Observer::from_group_info(&welcome.group_info);
     if let (Ok(room), Some(here)) = (&room, &here)
         && !can_replace(room, here)
@@ -74,15 +72,15 @@ pub(crate) async fn take(tx: &mut ClientTx<'_>, welcome: &WelcomeDelivery) -> Re
     }
     // An invalid group info is detected when the room is joined.
     let kind = room.as_ref().map_or(RoomKind::Direct, |room| room.context().kind);
-    let asked = kind != RoomKind::Direct && joins::asked_for(tx.vault.db()?, welcome).await?.is_some();
+    let asked = kind != RoomKind::Direct && joins::asked_for(tx.vault.db()?, welcome)?.is_some();
     let back = claim.claimant == own.id()
         || match &room {
-            Ok(room) => was_member(tx.vault.db()?, room, welcome, &own).await?,
+            Ok(room) => was_member(tx.vault.db()?, room, welcome, &own)?,
             Err(_) => false,
         };
     let is_doubtful = match (&room, &here) {
-        (Ok(room), Some(here)) => is_from_outside(tx.vault.db()?, room, here, welcome).await?,
-        (_, None) if claim.claimant != own.id() => is_followed(tx.vault.db()?, &welcome.room).await?,
+        (Ok(room), Some(here)) => is_from_outside(tx.vault.db()?, room, here, welcome)?,
+        (_, None) if claim.claimant != own.id() => is_followed(tx.vault.db()?, &welcome.room)?,
         _ => false,
     };
     let answer = match standing {
@@ -110,31 +108,34 @@ pub(crate) async fn take(tx: &mut ClientTx<'_>, welcome: &WelcomeDelivery) -> Re
         reason: None,
     };
     if is_void {
-        requests::remove(tx.vault.db()?, &welcome.room).await?;
+        requests::remove(tx.vault.db()?, &welcome.room)?;
     }
     // Invitations by blocked accounts are stored, too. The room is joined if they are unblocked.
-    requests::insert(tx.vault.db()?, &request, Some(welcome)).await?;
+    requests::insert(tx.vault.db()?, &request, Some(welcome))?;
     if let Some(continues) = &claim.continues
         && continues.room == welcome.room
         && here.is_none()
-        && let Some(Previous { room: previous, .. }) = previous_room(tx.vault.db()?, continues).await?
+        && let Some(Previous { room: previous, .. }) = previous_room(tx.vault.db()?, continues)?
     {
-        if let Some(previous) = room::by_id(tx.vault.db()?, &previous).await? {
+        if let Some(previous) = room::by_id(tx.vault.db()?, &previous)? {
             // The inviter may have moved the group without knowing of their removal.
-            membership::left_behind::send_card(tx, &previous, &claim.claimant, None).await?;
+            membership::left_behind::send_card(tx, &previous, &claim.claimant, None)?;
         }
         // The inviter's role in the group decides, and not whether they are a contact.
         tx.work = true;
-        return Ok(
-            requests::set_continues(tx.vault.db()?, &welcome.room, Some(&previous), Answer::Accepted).await?
-        );
+        return Ok(requests::set_continues(
+            tx.vault.db()?,
+            &welcome.room,
+            Some(&previous),
+            Answer::Accepted,
+        )?);
     }
-    if answer == Answer::Accepted && is_of_contact(tx, &request, welcome).await? {
+    if answer == Answer::Accepted && is_of_contact(tx, &request, welcome)? {
         // This cannot wait, because their messages in other rooms now wait for this one.
-        requests::set_verified(tx.vault.db()?, &request.room).await?;
+        requests::set_verified(tx.vault.db()?, &request.room)?;
     }
     if answer == Answer::Blocked {
-        deferred::clear(tx.vault.db()?, &welcome.room).await?;
+        deferred::clear(tx.vault.db()?, &welcome.room)?;
     } else {
         tx.work = true;
     }
@@ -143,15 +144,11 @@ pub(crate) async fn take(tx: &mut ClientTx<'_>, welcome: &WelcomeDelivery) -> Re
 
 /// Checks whether a new invitation takes the place of a stored one: that was invalid or a declined offer, or the relay may have lost the successor that
 /// it is for. Then the commits by which this device would follow never arrive.
-async fn is_replaced(
-    db: &mut SqliteConnection,
-    stored: &RequestRow,
-    new: &WelcomeDelivery,
-) -> Result<bool, VaultError> {
+fn is_replaced(db: &Connection, stored: &RequestRow, new: &WelcomeDelivery) -> Result<bool, VaultError> {
     let is_blocked = stored.answer == Answer::Blocked;
-    let Some(old) = requests::welcome(db, &stored.room).await? else { return Ok(is_blocked) };
+    let Some(old) = requests::welcome(db, &stored.room)? else { return Ok(is_blocked) };
     Ok(stored.continues.is_some()
-        && (is_blocked || requests::is_from_before_restore(db, &stored.room).await?)
+        && (is_blocked || requests::is_from_before_restore(db, &stored.room)?)
         && is_later(new, &old))
 }
 
@@ -167,7 +164,7 @@ fn is_later(new: &WelcomeDelivery, old: &WelcomeDelivery) -> bool {
 
 /// Accepts the mover's open invitation if a contact adds this removed account to the same room. The new invitation does not replace it,
 /// because only the stored one opens the messages from before the removal.
-async fn accept_if_added_again(
+fn accept_if_added_again(
     tx: &mut ClientTx<'_>,
     stored: &RequestRow,
     new: &WelcomeDelivery,
@@ -180,13 +177,13 @@ async fn accept_if_added_again(
     if stored.answer == Answer::Asking
         && second.account != stored.account
         && room.signer(&new.group_info).is_some_and(|by| by.device == claim.device)
-        && let Some(succession) = successors::find(db, &stored.room).await?
-        && room::current(db, &succession.previous).await?.is_some_and(|chat| chat.state == RoomState::Removed)
-        && requests::welcome(db, &stored.room).await?.is_some_and(|old| is_later(new, &old))
-        && contacts::alias_and_standing(db, &second.account).await?.1 == Relationship::Contact
-        && is_of_contact(tx, &second, new).await?
+        && let Some(succession) = successors::find(db, &stored.room)?
+        && room::current(db, &succession.previous)?.is_some_and(|chat| chat.state == RoomState::Removed)
+        && requests::welcome(db, &stored.room)?.is_some_and(|old| is_later(new, &old))
+        && contacts::alias_and_standing(db, &second.account)?.1 == Relationship::Contact
+        && is_of_contact(tx, &second, new)?
     {
-        requests::set_continues(tx.vault.db()?, &stored.room, None, Answer::Accepted).await?;
+        requests::set_continues(tx.vault.db()?, &stored.room, None, Answer::Accepted)?;
         tx.work = true;
     }
     Ok(())
@@ -201,13 +198,13 @@ fn can_replace(room: &Observer, here: &RoomRow) -> bool {
 }
 
 /// Checks whether somebody else than a known member lets this device back into a group. Its hub could make up a room with that id.
-async fn is_from_outside(
-    db: &mut SqliteConnection,
+fn is_from_outside(
+    db: &Connection,
     room: &Observer,
     here: &RoomRow,
     welcome: &WelcomeDelivery,
 ) -> Result<bool, VaultError> {
-    let known = members::select(db, &here.room, Some(&here.chat)).await?;
+    let known = members::select(db, &here.room, Some(&here.chat))?;
     if !here.is_group() || here.is_over() || known.is_empty() {
         return Ok(false);
     }
@@ -220,9 +217,9 @@ async fn is_from_outside(
 }
 
 /// Checks whether a room would become a part of a known group, because another own device has followed it.
-async fn is_followed(db: &mut SqliteConnection, room: &RoomId) -> Result<bool, VaultError> {
-    let Some(succession) = successors::find(db, room).await? else { return Ok(false) };
-    Ok(room::by_id(db, &succession.previous).await?.is_some())
+fn is_followed(db: &Connection, room: &RoomId) -> Result<bool, VaultError> {
+    let Some(succession) = successors::find(db, room)? else { return Ok(false) };
+    Ok(room::by_id(db, &succession.previous)?.is_some())
 }
 
 /// The room that an invitation continues for this device.
@@ -234,28 +231,25 @@ pub(crate) struct Previous {
 
 /// Returns the newest room before a successor that this device has been in, or else one to which it is invited. Hearsay may name any
 /// group, so it counts only if it is related to a room in which the inviter has been.
-pub(crate) async fn previous_room(
-    db: &mut SqliteConnection,
-    continues: &Continues,
-) -> Result<Option<Previous>, VaultError> {
+pub(crate) fn previous_room(db: &Connection, continues: &Continues) -> Result<Option<Previous>, VaultError> {
     let named = continues.ancestors.iter().flat_map(|all| all.iter()).chain([&continues.previous]);
     let named: Vec<RoomId> = named.copied().filter(|room| *room != continues.room).collect();
     let hearsay = continues.hearsay.as_deref().unwrap_or_default();
     let is_entered = |room: &RoomId| named.contains(room) && !hearsay.contains(room);
     let (mut known, mut invited) = (Vec::new(), None);
     for room in &named {
-        if let Some(row) = room::by_id(db, room).await? {
+        if let Some(row) = room::by_id(db, room)? {
             known.push((*room, row.chat));
             if is_entered(room) {
                 let newest = known.into_iter().find(|(_, chat)| *chat == row.chat);
                 return Ok(newest.map(|(room, _)| Previous { room, is_vouched: true }));
             }
         } else if is_entered(room) {
-            invited = invited.or(requests::by_room(db, room).await?.map(|_| *room));
+            invited = invited.or(requests::by_room(db, room)?.map(|_| *room));
         }
     }
     for (room, _) in known {
-        if successors::descent(db, &room).await?.iter().any(is_entered) {
+        if successors::descent(db, &room)?.iter().any(is_entered) {
             return Ok(Some(Previous { room, is_vouched: false }));
         }
     }
@@ -263,16 +257,15 @@ pub(crate) async fn previous_room(
 }
 
 /// Accepts a contact's invitation if another device of this account has joined by it. Returns whether it did.
-pub(crate) async fn accept_if_admitted(tx: &mut ClientTx<'_>, room: &RoomId) -> Result<bool, ClientError> {
+pub(crate) fn accept_if_admitted(tx: &mut ClientTx<'_>, room: &RoomId) -> Result<bool, ClientError> {
     let db = tx.vault.db()?;
-    if let Some(request) =
-        requests::by_room(db, room).await?.filter(|request| request.answer == Answer::Asking)
-        && contacts::alias_and_standing(db, &request.account).await?.1 == Relationship::Contact
-        && let Some(welcome) = requests::welcome(db, room).await?
+    if let Some(request) = requests::by_room(db, room)?.filter(|request| request.answer == Answer::Asking)
+        && contacts::alias_and_standing(db, &request.account)?.1 == Relationship::Contact
+        && let Some(welcome) = requests::welcome(db, room)?
         && let Ok(decision) = welcome.decided.decision.peek()
-        && member_since::of_room(db, room).await? == Some(order::believed(decision.time, welcome.received))
+        && member_since::of_room(db, room)? == Some(order::believed(decision.time, welcome.received))
     {
-        requests::set_continues(db, room, request.continues.as_ref(), Answer::Accepted).await?;
+        requests::set_continues(db, room, request.continues.as_ref(), Answer::Accepted)?;
         tx.work = true;
         return Ok(true);
     }
@@ -285,13 +278,13 @@ pub(crate) async fn accept_if_admitted(tx: &mut ClientTx<'_>, room: &RoomId) -> 
 /// Either the vault knows the room, from its own past, a backup or another device. Or a device of
 /// this account has made a commit in this very room. A leaf of such a device alone proves nothing:
 /// anybody who may claim key packages can create one.
-async fn was_member(
-    db: &mut SqliteConnection,
+fn was_member(
+    db: &Connection,
     room: &Observer,
     welcome: &WelcomeDelivery,
     own: &Account,
 ) -> Result<bool, VaultError> {
-    let here = room::by_id(db, &welcome.room).await?;
+    let here = room::by_id(db, &welcome.room)?;
     // An account that left is asked again.
     if room.room() != welcome.room || here.as_ref().is_some_and(|known| known.state == RoomState::Left) {
         return Ok(false);
@@ -332,8 +325,8 @@ pub(crate) struct Hint {
 
 /// Returns the hint of an invitation that waits for an answer. Only a recovered device gets one: any
 /// other device knows the rooms of its account.
-pub(crate) async fn hint(
-    db: &mut SqliteConnection,
+pub(crate) fn hint(
+    db: &Connection,
     request: &RequestRow,
     own: &Account,
     device: &DeviceId,
@@ -341,7 +334,7 @@ pub(crate) async fn hint(
     if !own.was_recovered(device) {
         return Ok(Hint::default());
     }
-    let Some(welcome) = requests::welcome(&mut *db, &request.room).await? else { return Ok(Hint::default()) };
+    let Some(welcome) = requests::welcome(db, &request.room)? else { return Ok(Hint::default()) };
     let Ok(room) = Observer::from_group_info(&welcome.group_info) else { return Ok(Hint::default()) };
     // Every first invitation is for all devices of the account at once.
     let is_new = |leaf: &RosterMember| {
@@ -356,7 +349,7 @@ pub(crate) async fn hint(
         if leaf.member.account == own.id() || leaf.member.account == request.account {
             continue;
         }
-        let Some(known) = contacts::by_account(&mut *db, &leaf.member.account).await? else { continue };
+        let Some(known) = contacts::by_account(db, &leaf.member.account)? else { continue };
         if let Some(alias) = known.alias
             && known.account.held(&leaf.member.device, leaf.claim.seq, &leaf.claim.head)
             && !people.contains(&alias)
@@ -370,22 +363,22 @@ pub(crate) async fn hint(
 
 /// Checks whether an account has already invited this one to a direct room. `known` verifies the
 /// invitations, so claims of others in its name do not count.
-pub(crate) async fn is_invited(tx: &mut Tx<'_>, known: &KnownAccount) -> Result<bool, ClientError> {
+pub(crate) fn is_invited(tx: &mut Tx<'_>, known: &KnownAccount) -> Result<bool, ClientError> {
     let mut invited = false;
-    for request in requests::open(tx.db()?).await? {
+    for request in requests::open(tx.db()?)? {
         if !request.verified {
-            let welcome = requests::welcome(tx.db()?, &request.room).await?;
+            let welcome = requests::welcome(tx.db()?, &request.room)?;
             if !welcome.is_some_and(|welcome| is_theirs(&known.alias, &known.account, &request, &welcome)) {
                 continue;
             }
-            requests::set_verified(tx.db()?, &request.room).await?;
+            requests::set_verified(tx.db()?, &request.room)?;
         }
         invited |= request.account == known.account.id() && request.kind == RoomKind::Direct;
     }
     Ok(invited)
 }
 
-async fn is_of_contact(
+fn is_of_contact(
     tx: &mut ClientTx<'_>,
     request: &RequestRow,
     welcome: &WelcomeDelivery,
@@ -394,7 +387,7 @@ async fn is_of_contact(
     if request.account == owner.account.id() {
         return Ok(is_theirs(&owner.alias, &owner.account.now(), request, welcome));
     }
-    let contact = contacts::by_account(tx.vault.db()?, &request.account).await?;
+    let contact = contacts::by_account(tx.vault.db()?, &request.account)?;
     Ok(contact.is_some_and(|contact| {
         contact.alias.is_some_and(|alias| is_theirs(&alias, &contact.account, request, welcome))
     }))
@@ -417,8 +410,8 @@ pub(crate) fn is_theirs(
 /// Checks whether an invitation is from before the revocation of the device that sent it. The hub must
 /// be the account's home, which takes no commit from a revoked device. The revocation must be news:
 /// this account's relay could make up an invitation with a stolen key, and date it back.
-pub(crate) async fn predates_revocation(
-    db: &mut SqliteConnection,
+pub(crate) fn predates_revocation(
+    db: &Connection,
     account: &Account,
     welcome: &WelcomeDelivery,
     now: Millis,
@@ -431,7 +424,7 @@ pub(crate) async fn predates_revocation(
     if room.context().ordering.leader.domain != *account.home() || !room.members().iter().any(is_sender) {
         return Ok(false);
     }
-    let revocation = revocations::find(db, account, &claim.device, now).await?;
+    let revocation = revocations::find(db, account, &claim.device, now)?;
     Ok(revocation
         .is_some_and(|revocation| !revocation.misused && now <= revocation.noticed.after(IN_TRANSIT_MS)))
 }

@@ -18,60 +18,60 @@ use crate::vault::rooms::{contexts, decided_rights, memberships, room};
 
 /// Checks whether a message counts, and tells its author if they were removed. A postponed message counts even if this account's
 /// membership has ended during the wait, or its author has left.
-pub(crate) async fn admit(
+pub(crate) fn admit(
     tx: &mut ClientTx<'_>,
     room: &RoomRow,
     message: &Unattributed,
     was_postponed: bool,
 ) -> Result<bool, ClientError> {
     let sender = &message.account;
-    overdue::take_message(tx, room, sender).await?;
-    unsettled_moves::check_soon(tx, &room.current).await?;
+    overdue::take_message(tx, room, sender)?;
+    unsettled_moves::check_soon(tx, &room.current)?;
     let db = tx.vault.db()?;
-    let has_left = memberships::of(db, &room.chat, sender).await?.membership.state == MembershipState::Left;
-    let is_open = room::by_id(db, &room.current).await?.is_some_and(|current| !current.is_over());
+    let has_left = memberships::of(db, &room.chat, sender)?.membership.state == MembershipState::Left;
+    let is_open = room::by_id(db, &room.current)?.is_some_and(|current| !current.is_over());
     let counts =
-        (was_postponed || is_open) && (was_postponed && has_left || is_by_member(tx, room, message).await?);
+        (was_postponed || is_open) && (was_postponed && has_left || is_by_member(tx, room, message)?);
     if !counts && MimiContent::from_cbor(&message.content).is_ok_and(|it| postponed::has_count(&it)) {
-        left_behind::send_card(tx, room, sender, Some(message.received)).await?;
+        left_behind::send_card(tx, room, sender, Some(message.received))?;
     }
     Ok(counts)
 }
 
 /// Checks whether the author of a message belongs to the group, or did when a text or a setting arrived.
-pub(crate) async fn is_by_member(
+pub(crate) fn is_by_member(
     tx: &mut ClientTx<'_>,
     room: &RoomRow,
     message: &Unattributed,
 ) -> Result<bool, ClientError> {
     let (db, sender) = (tx.vault.db()?, &message.account);
-    Ok(memberships::belongs(db, room, sender).await?
-        || memberships::of(db, &room.chat, sender).await?.has_ended_after(message.received)
+    Ok(memberships::belongs(db, room, sender)?
+        || memberships::of(db, &room.chat, sender)?.has_ended_after(message.received)
             && MimiContent::from_cbor(&message.content)
                 .is_ok_and(|it| postponed::has_count(&it) || postponed::is_setting(&it)))
 }
 
 /// Returns the roles and rules by which a message is judged.
-pub(crate) async fn context_for(
+pub(crate) fn context_for(
     tx: &mut ClientTx<'_>,
     room: &RoomRow,
     message: &Unattributed,
 ) -> Result<Option<RoomContext>, ClientError> {
     let (db, author) = (tx.vault.db()?, message.account);
-    let then = contexts::at(db, &room.room, message.epoch).await?;
+    let then = contexts::at(db, &room.room, message.epoch)?;
     if room.is_current() && then.is_some() {
         return Ok(then);
     }
-    let Some(mut context) = contexts::newest(db, &room.current).await? else { return Ok(None) };
+    let Some(mut context) = contexts::newest(db, &room.current)? else { return Ok(None) };
     // A message that is sent again can be of an epoch that this device has skipped.
     let Some(then) = then else { return Ok(Some(context)) };
-    let then = owners::as_decided(db, &room.room, then).await?;
+    let then = owners::as_decided(db, &room.room, then)?;
     for former in [
         Right::Role(author, then.role(&author)),
         Right::Write(then.policy.write),
         Right::Change(then.policy.change),
     ] {
-        if decided_rights::is_restricted_after(db, &room.chat, former, message.received).await? {
+        if decided_rights::is_restricted_after(db, &room.chat, former, message.received)? {
             context = former.set_in(context);
         }
     }
@@ -79,7 +79,7 @@ pub(crate) async fn context_for(
 }
 
 /// Checks whether somebody who may not write could have written a message in good faith, on the other side of an outage.
-pub(crate) async fn may_be_overtaken(
+pub(crate) fn may_be_overtaken(
     tx: &mut ClientTx<'_>,
     room: &RoomRow,
     message: &Unattributed,
@@ -88,7 +88,7 @@ pub(crate) async fn may_be_overtaken(
     // A changed rule concerns all members, and must not let them fill the current room with lines.
     let rule = (message.room != room.current).then_some(Right::Write(Role::Member));
     for subject in rule.into_iter().chain([Right::Role(message.account, Role::Member)]) {
-        let latest = decided_rights::find(tx.vault.db()?, &room.chat, subject).await?;
+        let latest = decided_rights::find(tx.vault.db()?, &room.chat, subject)?;
         has_changed |= latest.is_some_and(|latest| message.received < latest.time.after(RETENTION_MS));
     }
     Ok(has_changed && room.chat != room.current)

@@ -52,12 +52,12 @@ pub(crate) enum Verdict {
 }
 
 /// Judges a verified invitation by this device's newest state of the group. `absent` are members whose relay does not answer.
-pub(crate) async fn judge(
+pub(crate) fn judge(
     tx: &mut ClientTx<'_>,
     request: &RequestRow,
     absent: &BTreeSet<AccountId>,
 ) -> Result<Verdict, ClientError> {
-    let Some(welcome) = requests::welcome(tx.vault.db()?, &request.room).await? else {
+    let Some(welcome) = requests::welcome(tx.vault.db()?, &request.room)? else {
         return Ok(Verdict::Unrelated);
     };
     let (Ok(room), Ok(KeyClaim { device, continues: Some(continues), .. })) =
@@ -66,12 +66,12 @@ pub(crate) async fn judge(
         return Ok(Verdict::Unrelated);
     };
     let Some(welcome::Previous { room: previous, is_vouched }) =
-        welcome::previous_room(tx.vault.db()?, &continues).await?
+        welcome::previous_room(tx.vault.db()?, &continues)?
     else {
-        return later_if_invited(tx, &continues.previous).await;
+        return later_if_invited(tx, &continues.previous);
     };
-    let Some(mut current) = room::current(tx.vault.db()?, &previous).await? else {
-        return later_if_invited(tx, &previous).await;
+    let Some(mut current) = room::current(tx.vault.db()?, &previous)? else {
+        return later_if_invited(tx, &previous);
     };
     let founder = request.account;
     // A relay could put a member's claim and leaf into a room of its own.
@@ -82,60 +82,56 @@ pub(crate) async fn judge(
     };
     let mut succession = claimed_succession(&room, continues, previous, founder);
     if welcome::has_entered(&room, &tx.owner.account.now()) {
-        recall_members(tx, &mut current).await?;
+        recall_members(tx, &mut current)?;
     }
     if current.is_over() {
-        return judge_as_former_member(tx, request, &current, succession).await;
+        return judge_as_former_member(tx, request, &current, succession);
     }
     let is_own = founder == tx.owner.account.id();
     if !is_own
-        && memberships::is_out(tx.vault.db()?, &current.chat, &founder).await?
-        && let Some(entered) = only_outsiders(tx, &current, &welcome).await?
+        && memberships::is_out(tx.vault.db()?, &current.chat, &founder)?
+        && let Some(entered) = only_outsiders(tx, &current, &welcome)?
     {
         return Ok(Verdict::Outsiders(entered.into_iter().chain([founder]).collect()));
     }
-    if roster_checks::find_suspect(tx.vault.db()?, &current.room)
-        .await?
+    if roster_checks::find_suspect(tx.vault.db()?, &current.room)?
         .is_some_and(|suspect| suspect.kept.is_none())
     {
         return Ok(Verdict::Later);
     }
     // A device that was revoked since may have been a thief's.
-    let is_active = devices::is_active(tx, &founder, &device).await?;
+    let is_active = devices::is_active(tx, &founder, &device)?;
     if let Some(known) =
-        successors::find(tx.vault.db()?, &request.room).await?.filter(|known| known.hub == succession.hub)
+        successors::find(tx.vault.db()?, &request.room)?.filter(|known| known.hub == succession.hub)
     {
         let is_member = is_own
             || known.founder == founder
             || current.state == RoomState::Broken
-            || memberships::belongs(tx.vault.db()?, &current, &founder).await?;
-        let is_trusted =
-            is_active && is_member || requests::is_consented(tx.vault.db()?, &request.room).await?;
+            || memberships::belongs(tx.vault.db()?, &current, &founder)?;
+        let is_trusted = is_active && is_member || requests::is_consented(tx.vault.db()?, &request.room)?;
         return Ok(if is_trusted {
             Verdict::Follow(known)
-        } else if successors::would_lose(tx.vault.db()?, &current.room, request.room, &known).await? {
+        } else if successors::would_lose(tx.vault.db()?, &current.room, request.room, &known)? {
             Verdict::Lost
         } else {
             Verdict::Ask(known, BTreeMap::new())
         });
     }
-    let role = role_of(tx, &current, &previous, &inviter).await?;
+    let role = role_of(tx, &current, &previous, &inviter)?;
     succession.role = role.unwrap_or(Role::Member);
     if succession.role < Role::Owner
-        && let Some((founder, role)) = acting_owner(tx, &previous, &room).await?
+        && let Some((founder, role)) = acting_owner(tx, &previous, &room)?
     {
         succession = Succession { founder, role, is_acting: true, ..succession };
     }
     if is_own && is_active && is_vouched {
         return Ok(Verdict::Follow(succession));
     }
-    let suspended_at = leavers::suspension_of(tx, &current, &previous, &inviter).await?;
-    Ok(match doubts(tx, &current, &previous, (room, role.filter(|_| is_vouched)), absent).await? {
+    let suspended_at = leavers::suspension_of(tx, &current, &previous, &inviter)?;
+    Ok(match doubts(tx, &current, &previous, (room, role.filter(|_| is_vouched)), absent)? {
         None => Verdict::Follow(succession),
-        Some(_)
-            if successors::would_lose(tx.vault.db()?, &current.room, request.room, &succession).await? =>
-        {
-            returns::unconfirmed(tx, &current).await?.map_or(Verdict::Lost, |_| Verdict::Return(succession))
+        Some(_) if successors::would_lose(tx.vault.db()?, &current.room, request.room, &succession)? => {
+            returns::unconfirmed(tx, &current)?.map_or(Verdict::Lost, |_| Verdict::Return(succession))
         }
         Some(members) => match suspended_at {
             Some(relay) => Verdict::ByLeaver(succession, relay),
@@ -171,7 +167,7 @@ pub(crate) fn claimed_succession(
     }
 }
 
-async fn judge_as_former_member(
+fn judge_as_former_member(
     tx: &mut ClientTx<'_>,
     request: &RequestRow,
     current: &RoomRow,
@@ -179,56 +175,54 @@ async fn judge_as_former_member(
 ) -> Result<Verdict, ClientError> {
     let (db, own) = (tx.vault.db()?, tx.owner.account.id());
     // A device that has missed two moves may have entered the second successor first, and have found its removal there.
-    if successors::ancestors(db, &current.room).await?.contains(&request.room)
-        && request.received < memberships::of(db, &current.chat, &own).await?.membership.time
+    if successors::ancestors(db, &current.room)?.contains(&request.room)
+        && request.received < memberships::of(db, &current.chat, &own)?.membership.time
     {
         return Ok(Verdict::Lost);
     }
-    let was_member = team_rule::homes(db, current).await?.contains_key(&request.account);
+    let was_member = team_rule::homes(db, current)?.contains_key(&request.account);
     Ok(if was_member { Verdict::Return(succession) } else { Verdict::Unrelated })
 }
 
 /// Lets a recovered device judge by the members in its backup. That is safe only if the account has entered the successor before, because
 /// the inviter may have been removed since the backup.
-async fn recall_members(tx: &mut ClientTx<'_>, current: &mut RoomRow) -> Result<(), ClientError> {
-    recovered::reopen(tx, current).await?;
+fn recall_members(tx: &mut ClientTx<'_>, current: &mut RoomRow) -> Result<(), ClientError> {
+    recovered::reopen(tx, current)?;
     if current.state == RoomState::Broken {
-        own_move::restore_rosters(tx.vault.db()?, Some(&current.room)).await?;
+        own_move::restore_rosters(tx.vault.db()?, Some(&current.room))?;
     }
     Ok(())
 }
 
 /// Takes the requests for successors again that came while the account was out of a group, if a member would follow them without a
 /// question. The user has agreed to be in the group by now, and would hear nothing in the room that it has left.
-pub(crate) async fn reconsider(tx: &mut ClientTx<'_>, joined: &RoomRow) -> Result<(), ClientError> {
+pub(crate) fn reconsider(tx: &mut ClientTx<'_>, joined: &RoomRow) -> Result<(), ClientError> {
     if !joined.is_group() || !joined.is_current() {
         return Ok(());
     }
-    for request in requests::open(tx.vault.db()?).await? {
+    for request in requests::open(tx.vault.db()?)? {
         let db = tx.vault.db()?;
         if request.answer == Answer::Asking
             && request.kind == joined.kind
-            && let Some(welcome) = requests::welcome(db, &request.room).await?
+            && let Some(welcome) = requests::welcome(db, &request.room)?
             && let Ok(KeyClaim { continues: Some(continues), .. }) = welcome.claim.peek()
             && continues.room == request.room
-            && room::by_id(db, &request.room).await?.is_none()
-            && welcome::previous_room(db, &continues)
-                .await?
+            && room::by_id(db, &request.room)?.is_none()
+            && welcome::previous_room(db, &continues)?
                 .is_some_and(|previous| previous.is_vouched && previous.room == joined.room)
             && let Ok(next) = Observer::from_group_info(&welcome.group_info)
             && let Some(inviter) = next.signer(&welcome.group_info).cloned()
-            && let role = role_of(tx, joined, &joined.room, &inviter).await?
-            && doubts(tx, joined, &joined.room, (next, role), &BTreeSet::new()).await?.is_none()
+            && let role = role_of(tx, joined, &joined.room, &inviter)?
+            && doubts(tx, joined, &joined.room, (next, role), &BTreeSet::new())?.is_none()
         {
-            requests::set_continues(tx.vault.db()?, &request.room, Some(&joined.room), Answer::Accepted)
-                .await?;
+            requests::set_continues(tx.vault.db()?, &request.room, Some(&joined.room), Answer::Accepted)?;
         }
     }
     Ok(())
 }
 
 /// Returns who has entered the room of an invitation, before it or since, unless one of them was there as a member of the group.
-async fn only_outsiders(
+fn only_outsiders(
     tx: &mut ClientTx<'_>,
     current: &RoomRow,
     welcome: &WelcomeDelivery,
@@ -238,7 +232,7 @@ async fn only_outsiders(
     let leaves = room.members().into_iter().map(|leaf| leaf.member);
     let mut last_seen: BTreeMap<_, _> =
         leaves.map(|leaf| (leaf.account, time_of(&welcome.decided))).collect();
-    for held in deferred::next(tx.vault.db()?, &welcome.room, 0, MAX_ITEMS).await? {
+    for held in deferred::next(tx.vault.db()?, &welcome.room, 0, MAX_ITEMS)? {
         if let Delivery::Decided(delivery) = held.item
             && let Ok(commit) = room.judge(&delivery.decided.commit)
         {
@@ -253,8 +247,8 @@ async fn only_outsiders(
     let leaves = room.members().into_iter().map(|leaf| leaf.member);
     let entered: Vec<_> = leaves.filter(|leaf| room.has_acted(leaf.leaf)).map(|leaf| leaf.account).collect();
     for account in &entered {
-        let added = memberships::of(tx.vault.db()?, &current.chat, account).await?.membership.time;
-        if memberships::belongs(tx.vault.db()?, current, account).await?
+        let added = memberships::of(tx.vault.db()?, &current.chat, account)?.membership.time;
+        if memberships::belongs(tx.vault.db()?, current, account)?
             && last_seen.get(account).copied().flatten().is_none_or(|seen| added <= seen)
         {
             return Ok(None);
@@ -265,11 +259,11 @@ async fn only_outsiders(
 
 /// Checks whether commits that followed an invitation are lost, for example because they have expired. They may have shown that the
 /// members have entered its room.
-pub(crate) async fn lacks_commits(tx: &mut ClientTx<'_>, request: &RequestRow) -> Result<bool, ClientError> {
-    let Some(mut reached) = invited_room(tx, request).await?.map(|room| room.epoch()) else {
+pub(crate) fn lacks_commits(tx: &mut ClientTx<'_>, request: &RequestRow) -> Result<bool, ClientError> {
+    let Some(mut reached) = invited_room(tx, request)?.map(|room| room.epoch()) else {
         return Ok(false);
     };
-    for held in deferred::next(tx.vault.db()?, &request.room, 0, MAX_ITEMS).await? {
+    for held in deferred::next(tx.vault.db()?, &request.room, 0, MAX_ITEMS)? {
         if let Delivery::Decided(delivery) = held.item
             && let Ok(decision) = delivery.decided.decision.peek()
         {
@@ -283,14 +277,14 @@ pub(crate) async fn lacks_commits(tx: &mut ClientTx<'_>, request: &RequestRow) -
 }
 
 /// Returns the founder of a successor and their former role, if they are an owner only because a room needs one.
-async fn acting_owner(
+fn acting_owner(
     tx: &mut ClientTx<'_>,
     previous: &RoomId,
     room: &Observer,
 ) -> Result<Option<(AccountId, Role)>, ClientError> {
     let (Some(founder), Some(before)) = (
         room.members().first().map(|leaf| leaf.member.account),
-        owners::decided_context(tx.vault.db()?, previous).await?,
+        owners::decided_context(tx.vault.db()?, previous)?,
     ) else {
         return Ok(None);
     };
@@ -302,33 +296,32 @@ async fn acting_owner(
 
 /// Goes through the commits of a successor that have arrived. Returns `None` if it is followed at one of them, and otherwise the members
 /// whose absence would change that.
-async fn doubts(
+fn doubts(
     tx: &mut ClientTx<'_>,
     current: &RoomRow,
     previous: &RoomId,
     (mut room, mut backer): (Observer, Option<Role>),
     absent: &BTreeSet<AccountId>,
 ) -> Result<Option<BTreeMap<AccountId, Domain>>, ClientError> {
-    let (Some(ours), Some(context)) = (
-        lineage::group_state(tx, current).await?,
-        owners::decided_context(tx.vault.db()?, &current.room).await?,
-    ) else {
+    let (Some(ours), Some(context)) =
+        (lineage::group_state(tx, current)?, owners::decided_context(tx.vault.db()?, &current.room)?)
+    else {
         return Ok(Some(BTreeMap::new()));
     };
     let ours = GroupState { context, ..ours };
-    let (mut absent, mut homes) = (absent.clone(), team_rule::homes(tx.vault.db()?, current).await?);
+    let (mut absent, mut homes) = (absent.clone(), team_rule::homes(tx.vault.db()?, current)?);
     for member in &ours.members {
-        if owners::is_gone(tx.vault.db()?, current, member).await? {
+        if owners::is_gone(tx.vault.db()?, current, member)? {
             absent.insert(*member);
         }
     }
-    let waiting = deferred::next(tx.vault.db()?, &room.room(), 0, MAX_ITEMS).await?;
+    let waiting = deferred::next(tx.vault.db()?, &room.room(), 0, MAX_ITEMS)?;
     let mut commits = waiting.into_iter().filter_map(|held| match held.item {
         Delivery::Decided(delivery) => Some(delivery.decided.commit),
         _ => None,
     });
-    let is_new_device = lineage::is_new_device(tx, current).await?;
-    let rooms = [vec![current.room], lineage::left_rooms(tx.vault.db()?, current).await?].concat();
+    let is_new_device = lineage::is_new_device(tx, current)?;
+    let rooms = [vec![current.room], lineage::left_rooms(tx.vault.db()?, current)?].concat();
     let mut could_follow = false;
     loop {
         let theirs = GroupState {
@@ -341,8 +334,7 @@ async fn doubts(
                     tx,
                     current,
                     room.members().into_iter().map(|leaf| leaf.member).collect(),
-                )
-                .await?)
+                )?)
         {
             // A device from a backup has no state by which to judge. It has asked the members for this successor.
             if is_new_device && theirs.context.role(&tx.owner.account.id()) == Role::Owner
@@ -363,29 +355,28 @@ async fn doubts(
         if let Committer::Member(by) = &change.committer
             && change.former.iter().any(|former| rooms.contains(former))
         {
-            backer = backer.max(role_of(tx, current, previous, by).await?);
+            backer = backer.max(role_of(tx, current, previous, by)?);
         }
     }
 }
 
 /// Returns the role with which a leaf backs a successor, or `None` if its word does not count.
-async fn role_of(
+fn role_of(
     tx: &mut ClientTx<'_>,
     current: &RoomRow,
     previous: &RoomId,
     leaf: &Member,
 ) -> Result<Option<Role>, ClientError> {
-    if !devices::is_active(tx, &leaf.account, &leaf.device).await?
-        || !memberships::belongs(tx.vault.db()?, current, &leaf.account).await?
-        || leavers::has_left(tx, current, previous, leaf).await?
+    if !devices::is_active(tx, &leaf.account, &leaf.device)?
+        || !memberships::belongs(tx.vault.db()?, current, &leaf.account)?
+        || leavers::has_left(tx, current, previous, leaf)?
     {
         return Ok(None);
     }
     let mut role = Role::Owner;
     for room in [&current.room, previous] {
         role = role.min(
-            owners::decided_context(tx.vault.db()?, room)
-                .await?
+            owners::decided_context(tx.vault.db()?, room)?
                 .map_or(Role::Member, |context| context.role(&leaf.account)),
         );
     }
@@ -393,36 +384,30 @@ async fn role_of(
 }
 
 /// Lets an invitation wait while that to the previous room is open, or may be in the mailbox.
-async fn later_if_invited(tx: &mut ClientTx<'_>, previous: &RoomId) -> Result<Verdict, ClientError> {
+fn later_if_invited(tx: &mut ClientTx<'_>, previous: &RoomId) -> Result<Verdict, ClientError> {
     let waits = !tx.is_live()
-        || requests::by_room(tx.vault.db()?, previous)
-            .await?
-            .is_some_and(|open| open.answer != Answer::Blocked);
+        || requests::by_room(tx.vault.db()?, previous)?.is_some_and(|open| open.answer != Answer::Blocked);
     Ok(if waits { Verdict::Later } else { Verdict::Unrelated })
 }
 
 /// Stores that the account follows the successor of an invitation. If the inviter has not founded it, the record is only a guess: it must
 /// not replace the record of another device of this account that knows the founder.
-pub(crate) async fn follow(
+pub(crate) fn follow(
     tx: &mut ClientTx<'_>,
     request: &RequestRow,
     succession: &Succession,
 ) -> Result<(), ClientError> {
-    if successors::find(tx.vault.db()?, &request.room).await?.as_ref() == Some(succession) {
+    if successors::find(tx.vault.db()?, &request.room)?.as_ref() == Some(succession) {
         return Ok(());
     }
-    let first =
-        invited_room(tx, request).await?.and_then(|room| Some(room.members().first()?.member.account));
+    let first = invited_room(tx, request)?.and_then(|room| Some(room.members().first()?.member.account));
     let is_founder = first == Some(request.account) && request.account != tx.owner.account.id();
-    Ok(successors::put(tx.vault.db()?, &request.room, succession, is_founder.then_some(tx.now)).await?)
+    Ok(successors::put(tx.vault.db()?, &request.room, succession, is_founder.then_some(tx.now))?)
 }
 
 /// Checks whether the room of an invitation has another owner than the inviter, who may then step down.
-pub(crate) async fn has_other_owner(
-    tx: &mut ClientTx<'_>,
-    request: &RequestRow,
-) -> Result<bool, ClientError> {
-    let Some(room) = invited_room(tx, request).await? else {
+pub(crate) fn has_other_owner(tx: &mut ClientTx<'_>, request: &RequestRow) -> Result<bool, ClientError> {
+    let Some(room) = invited_room(tx, request)? else {
         return Ok(false);
     };
     let mut others = room
@@ -434,35 +419,34 @@ pub(crate) async fn has_other_owner(
 }
 
 /// Checks whether this account is an owner in the room of an invitation.
-pub(crate) async fn is_owner_in(tx: &mut ClientTx<'_>, request: &RequestRow) -> Result<bool, ClientError> {
+pub(crate) fn is_owner_in(tx: &mut ClientTx<'_>, request: &RequestRow) -> Result<bool, ClientError> {
     let own = tx.owner.account.id();
-    Ok(invited_room(tx, request).await?.is_some_and(|room| room.context().role(&own) == Role::Owner))
+    Ok(invited_room(tx, request)?.is_some_and(|room| room.context().role(&own) == Role::Owner))
 }
 
 /// Returns the inviter and the other accounts in the room of an invitation.
-pub(crate) async fn invited(
+pub(crate) fn invited(
     tx: &mut ClientTx<'_>,
     request: &RequestRow,
 ) -> Result<BTreeSet<AccountId>, ClientError> {
-    let leaves = invited_room(tx, request).await?.map(|room| room.members()).unwrap_or_default();
+    let leaves = invited_room(tx, request)?.map(|room| room.members()).unwrap_or_default();
     Ok(leaves.into_iter().map(|leaf| leaf.member.account).chain([request.account]).collect())
 }
 
 /// Tells the members who have followed a successor that this account has not. They still read the former room.
-pub(crate) async fn tell_unfollowed(
+pub(crate) fn tell_unfollowed(
     tx: &mut ClientTx<'_>,
     current: &RoomRow,
     successor: RoomId,
 ) -> Result<(), ClientError> {
-    if roster_checks::is_intact(tx.vault.db()?, current).await? {
-        tx.tell_of_members(&current.room, &Unread { unfollowed: Some(successor), ..Unread::default() })
-            .await?;
+    if roster_checks::is_intact(tx.vault.db()?, current)? {
+        tx.tell_of_members(&current.room, &Unread { unfollowed: Some(successor), ..Unread::default() })?;
     }
     Ok(())
 }
 
 /// Returns the public state of the room of an invitation.
-async fn invited_room(tx: &mut ClientTx<'_>, request: &RequestRow) -> Result<Option<Observer>, ClientError> {
-    let welcome = requests::welcome(tx.vault.db()?, &request.room).await?;
+fn invited_room(tx: &mut ClientTx<'_>, request: &RequestRow) -> Result<Option<Observer>, ClientError> {
+    let welcome = requests::welcome(tx.vault.db()?, &request.room)?;
     Ok(welcome.and_then(|welcome| Observer::from_group_info(&welcome.group_info).ok()))
 }

@@ -3,19 +3,19 @@
 use posthouse_crypto::room::Observer;
 use posthouse_spec::account::KeyClaim;
 use posthouse_spec::{Domain, RoomId};
+use rusqlite::Connection;
 
 use super::offers;
 use crate::error::VaultError;
 use crate::rooms::members::welcome;
-use crate::vault::db::sql::SqliteConnection;
 use crate::vault::people::requests::{self, RequestRow};
 use crate::vault::rooms::{room, successors};
 
 /// Returns why this device is not in a room yet.
-pub(crate) async fn waiting_reason(db: &mut SqliteConnection, room: &RoomId) -> Result<String, VaultError> {
-    Ok(if let Some((offer, hub)) = requests::offers(db, room).await?.first() {
+pub(crate) fn waiting_reason(db: &Connection, room: &RoomId) -> Result<String, VaultError> {
+    Ok(if let Some((offer, hub)) = requests::offers(db, room)?.first() {
         format!("{} invites you to continue this group at {hub}: see `room show`", offer.alias)
-    } else if let Some((_, hub)) = declined(db, room).await?.first() {
+    } else if let Some((_, hub)) = declined(db, room)?.first() {
         format!("you have declined to continue this group at {hub}, and can still follow: see `room show`")
     } else {
         "waiting for a member to let this device in".to_owned()
@@ -23,31 +23,28 @@ pub(crate) async fn waiting_reason(db: &mut SqliteConnection, room: &RoomId) -> 
 }
 
 /// Returns the declined offers of a group that would still win against its current room, each with its hub.
-pub(crate) async fn declined(
-    db: &mut SqliteConnection,
-    room: &RoomId,
-) -> Result<Vec<(RequestRow, Domain)>, VaultError> {
+pub(crate) fn declined(db: &Connection, room: &RoomId) -> Result<Vec<(RequestRow, Domain)>, VaultError> {
     let mut offers = Vec::new();
-    for request in requests::declined(db, room).await? {
+    for request in requests::declined(db, room)? {
         // Boxed, because each list of rooms would otherwise carry the state of an invitation.
-        let hub = Box::pin(hub_unless_lost(db, &request, room)).await?;
+        let hub = hub_unless_lost(db, &request, room)?;
         offers.extend(hub.map(|hub| (request, hub)));
     }
     Ok(offers)
 }
 
-async fn hub_unless_lost(
-    db: &mut SqliteConnection,
+fn hub_unless_lost(
+    db: &Connection,
     request: &RequestRow,
     group: &RoomId,
 ) -> Result<Option<Domain>, VaultError> {
-    if let Some(current) = room::current(db, group).await?.filter(|current| !current.is_over())
-        && let Some(welcome) = requests::welcome(db, &request.room).await?
+    if let Some(current) = room::current(db, group)?.filter(|current| !current.is_over())
+        && let Some(welcome) = requests::welcome(db, &request.room)?
         && let Ok(offered) = Observer::from_group_info(&welcome.group_info)
         && let Ok(KeyClaim { continues: Some(continues), .. }) = welcome.claim.peek()
-        && let Some(previous) = welcome::previous_room(db, &continues).await?
+        && let Some(previous) = welcome::previous_room(db, &continues)?
         && let succession = offers::claimed_succession(&offered, continues, previous.room, request.account)
-        && !successors::would_lose(db, &current.room, request.room, &succession).await?
+        && !successors::would_lose(db, &current.room, request.room, &succession)?
     {
         return Ok(Some(succession.hub));
     }

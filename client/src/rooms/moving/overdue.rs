@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 
 use posthouse_spec::room::Role;
 use posthouse_spec::{AccountId, Domain, Millis, RoomId};
+use rusqlite::Connection;
 
 use super::moved_members;
 use crate::context::Context;
@@ -13,7 +14,6 @@ use crate::identity::verification;
 use crate::rooms::client_tx::ClientTx;
 use crate::rooms::members::owners;
 use crate::rooms::teams::team_rule;
-use crate::vault::db::sql::SqliteConnection;
 use crate::vault::delivery::sent_counts::{self, Marker};
 use crate::vault::people::requests;
 use crate::vault::rooms::awaited_members::AwaitedMember;
@@ -26,28 +26,25 @@ const INVITE_WITHIN_MS: u64 = 10 * 60 * 1_000;
 const MAX_MISSED_MOVES: usize = 4;
 
 /// Handles a message in a former room. If its author is still awaited, their relay is back.
-pub(crate) async fn take_message(
+pub(crate) fn take_message(
     tx: &mut ClientTx<'_>,
     former: &RoomRow,
     author: &AccountId,
 ) -> Result<(), ClientError> {
-    tx.work |= !changes::hasten_carried(tx.vault.db()?, author).await?.is_empty();
+    tx.work |= !changes::hasten_carried(tx.vault.db()?, author)?.is_empty();
     let now = tx.now;
-    if awaited_members::set_written(tx.vault.db()?, &former.chat, author, now).await? {
-        moved_members::plan_move_unless_owner(tx, &former.current, INVITE_WITHIN_MS).await?;
+    if awaited_members::set_written(tx.vault.db()?, &former.chat, author, now)? {
+        moved_members::plan_move_unless_owner(tx, &former.current, INVITE_WITHIN_MS)?;
     }
     Ok(())
 }
 
 /// Returns the members whom the current room lacks although they have written, each with the time of the first message.
-pub(crate) async fn unheard(
-    db: &mut SqliteConnection,
-    room: &RoomRow,
-) -> Result<Vec<(AwaitedMember, Millis)>, VaultError> {
-    let (left, mut unheard) = (successors::followed_from(db, &room.room).await?, Vec::new());
-    for (member, written) in awaited_members::writers(db, &room.chat).await? {
+pub(crate) fn unheard(db: &Connection, room: &RoomRow) -> Result<Vec<(AwaitedMember, Millis)>, VaultError> {
+    let (left, mut unheard) = (successors::followed_from(db, &room.room)?, Vec::new());
+    for (member, written) in awaited_members::writers(db, &room.chat)? {
         if left.iter().take(MAX_MISSED_MOVES).any(|left| *left == member.room)
-            && !owners::is_gone(db, room, &member.account).await?
+            && !owners::is_gone(db, room, &member.account)?
         {
             unheard.push((member, written));
         }
@@ -61,23 +58,23 @@ pub(crate) async fn are_within_reach(context: &Context, id: &RoomId) -> Result<b
     let mut tx = ClientTx::begin(context).await?;
     let (now, db) = (tx.now, tx.vault.db()?);
     let (Some(room), Some(rights)) =
-        (room::by_id(db, id).await?.filter(RoomRow::is_in_use), owners::decided_context(db, id).await?)
+        (room::by_id(db, id)?.filter(RoomRow::is_in_use), owners::decided_context(db, id)?)
     else {
         return Ok(false);
     };
-    let mut overdue = unheard(db, &room).await?;
+    let mut overdue = unheard(db, &room)?;
     overdue.retain(|(_, written)| !(*written..written.after(INVITE_WITHIN_MS)).contains(&now));
     let overdue = overdue.into_iter().map(|(member, _)| (member.account, member.home)).collect();
     let mut present_owners = Vec::new();
-    for (account, home) in team_rule::homes(db, &room).await? {
+    for (account, home) in team_rule::homes(db, &room)? {
         if rights.role(&account) == Role::Owner
-            && memberships::belongs(db, &room, &account).await?
-            && !owners::is_gone(db, &room, &account).await?
+            && memberships::belongs(db, &room, &account)?
+            && !owners::is_gone(db, &room, &account)?
         {
             present_owners.push((account, home));
         }
     }
-    let is_orphaned = owners::is_orphaned(db, &room).await?;
+    let is_orphaned = owners::is_orphaned(db, &room)?;
     tx.commit().await?;
     Ok((is_orphaned || reaches_any(context, overdue).await?) && reaches_any(context, present_owners).await?)
 }
@@ -107,15 +104,13 @@ pub(crate) async fn reaches_any(
 
 /// Answers the announcement of a move that has come without an invitation, if this account has a role. In a large group, an answer
 /// from every member would flood the room.
-pub(crate) async fn answer_move(tx: &mut ClientTx<'_>, room: &RoomRow) -> Result<(), VaultError> {
+pub(crate) fn answer_move(tx: &mut ClientTx<'_>, room: &RoomRow) -> Result<(), VaultError> {
     let (db, own) = (tx.vault.db()?, tx.owner.account.id());
     if room.is_current()
-        && owners::decided_context(db, &room.room)
-            .await?
-            .is_some_and(|context| context.role(&own) >= Role::Admin)
-        && requests::to_successors(db).await?.iter().all(|request| request.continues != Some(room.room))
+        && owners::decided_context(db, &room.room)?.is_some_and(|context| context.role(&own) >= Role::Admin)
+        && requests::to_successors(db)?.iter().all(|request| request.continues != Some(room.room))
     {
-        sent_counts::want_marker(db, &room.room, Marker::Always).await?;
+        sent_counts::want_marker(db, &room.room, Marker::Always)?;
         tx.work = true;
     }
     Ok(())

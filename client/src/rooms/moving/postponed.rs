@@ -5,9 +5,9 @@ use std::collections::BTreeSet;
 
 use posthouse_spec::content::MimiContent;
 use posthouse_spec::{AccountId, Millis, RoomId};
+use rusqlite::Connection;
 
 use crate::error::VaultError;
-use crate::vault::db::sql::SqliteConnection;
 use crate::vault::messages::early_read_marks::ReadMark;
 use crate::vault::messages::{early_read_marks, unattributed};
 use crate::vault::people::requests;
@@ -33,26 +33,22 @@ pub(crate) fn is_removal_of(content: &MimiContent, account: &AccountId) -> bool 
 
 /// Checks whether messages wait for an invitation. A question to the user or a failed attempt ends the wait, because either can last
 /// for days.
-async fn is_awaited(
-    db: &mut SqliteConnection,
-    request: &RequestRow,
-    chat: &RoomId,
-) -> Result<bool, VaultError> {
+fn is_awaited(db: &Connection, request: &RequestRow, chat: &RoomId) -> Result<bool, VaultError> {
     Ok(request.answer == Answer::Accepted
         && request.reason.is_none()
-        && requests::seconds_tried(db, &request.room).await? < MAX_SECONDS_TRIED
-        && requests::offers(db, chat).await?.iter().all(|(offer, _)| offer.room != request.room))
+        && requests::seconds_tried(db, &request.room)? < MAX_SECONDS_TRIED
+        && requests::offers(db, chat)?.iter().all(|(offer, _)| offer.room != request.room))
 }
 
 /// Returns the time of arrival from which a room's messages wait: that of the first invitation of a member that is not judged yet. So a
 /// member who keeps sending invitations cannot hold back earlier messages.
-pub(crate) async fn since(db: &mut SqliteConnection, id: &RoomId) -> Result<Option<Millis>, VaultError> {
-    for request in requests::to_successors(db).await? {
+pub(crate) fn since(db: &Connection, id: &RoomId) -> Result<Option<Millis>, VaultError> {
+    for request in requests::to_successors(db)? {
         if let Some(previous) = request.continues
-            && let Some(room) = room::by_id(db, id).await?
-            && room::chat_id(db, &previous).await? == room.chat
-            && memberships::belongs(db, &room, &request.account).await?
-            && is_awaited(db, &request, id).await?
+            && let Some(room) = room::by_id(db, id)?
+            && room::chat_id(db, &previous)? == room.chat
+            && memberships::belongs(db, &room, &request.account)?
+            && is_awaited(db, &request, id)?
         {
             return Ok(Some(request.received));
         }
@@ -61,10 +57,10 @@ pub(crate) async fn since(db: &mut SqliteConnection, id: &RoomId) -> Result<Opti
 }
 
 /// Returns the rooms with postponed messages that can be processed, each with the time from which messages still wait.
-pub(crate) async fn due(db: &mut SqliteConnection) -> Result<Vec<(RoomId, Option<Millis>)>, VaultError> {
+pub(crate) fn due(db: &Connection) -> Result<Vec<(RoomId, Option<Millis>)>, VaultError> {
     let mut due = Vec::new();
-    for (room, oldest) in unattributed::oldest_postponed(db).await? {
-        let waiting = since(db, &room).await?;
+    for (room, oldest) in unattributed::oldest_postponed(db)? {
+        let waiting = since(db, &room)?;
         if waiting.is_none_or(|waiting| oldest < waiting) {
             due.push((room, waiting));
         }
@@ -73,25 +69,25 @@ pub(crate) async fn due(db: &mut SqliteConnection) -> Result<Vec<(RoomId, Option
 }
 
 /// Returns the read marks that have overtaken messages which no longer wait.
-pub(crate) async fn due_marks(db: &mut SqliteConnection) -> Result<Vec<ReadMark>, VaultError> {
+pub(crate) fn due_marks(db: &Connection) -> Result<Vec<ReadMark>, VaultError> {
     let mut due = Vec::new();
-    for mark in early_read_marks::all(db).await? {
-        if since(db, &mark.chat).await?.is_none() {
+    for mark in early_read_marks::all(db)? {
+        if since(db, &mark.chat)?.is_none() {
             due.push(mark);
         }
     }
     Ok(due)
 }
 
-pub(crate) async fn has_due(db: &mut SqliteConnection) -> Result<bool, VaultError> {
-    Ok(!due(db).await?.is_empty() || !due_marks(db).await?.is_empty())
+pub(crate) fn has_due(db: &Connection) -> Result<bool, VaultError> {
+    Ok(!due(db)?.is_empty() || !due_marks(db)?.is_empty())
 }
 
 /// Returns the groups that have postponed messages.
-pub(crate) async fn chats(db: &mut SqliteConnection) -> Result<BTreeSet<RoomId>, VaultError> {
+pub(crate) fn chats(db: &Connection) -> Result<BTreeSet<RoomId>, VaultError> {
     let mut chats = BTreeSet::new();
-    for (room, _) in unattributed::oldest_postponed(db).await? {
-        chats.insert(room::chat_id(db, &room).await?);
+    for (room, _) in unattributed::oldest_postponed(db)? {
+        chats.insert(room::chat_id(db, &room)?);
     }
     Ok(chats)
 }

@@ -30,21 +30,17 @@ pub(crate) enum Purpose {
 }
 
 /// Founds a successor of a group's current room at the own relay, and queues the invitations.
-pub(crate) async fn found(
-    tx: &mut ClientTx<'_>,
-    previous: &RoomRow,
-    purpose: Purpose,
-) -> Result<(), ClientError> {
+pub(crate) fn found(tx: &mut ClientTx<'_>, previous: &RoomRow, purpose: Purpose) -> Result<(), ClientError> {
     let (own, hub) = (tx.owner.account.id(), tx.owner.alias.domain.clone());
     let doing = "move the group";
-    let context = owners::decided_context(tx.vault.db()?, &previous.room).await?;
+    let context = owners::decided_context(tx.vault.db()?, &previous.room)?;
     let context = context.ok_or_else(|| {
         failed(doing, &"this device does not know its members: ask another member to move it")
     })?;
     let role = context.role(&own);
     let mut gone = Vec::new();
     for owner in context.owners.iter() {
-        if purpose == Purpose::TakeOver || deleted_accounts::find(tx.vault.db()?, owner).await?.is_some() {
+        if purpose == Purpose::TakeOver || deleted_accounts::find(tx.vault.db()?, owner)?.is_some() {
             gone.push(*owner);
         }
     }
@@ -62,18 +58,18 @@ pub(crate) async fn found(
     let at_hub =
         move |hub: RelayRef| RoomContext { ordering: RoomContext::direct(hub).ordering, ..context.clone() };
     let rank = if purpose == Purpose::Heal { Role::Member } else { role };
-    let contested = if rank == Role::Owner { contested_room(tx, previous).await? } else { None };
+    let contested = if rank == Role::Owner { contested_room(tx, previous)? } else { None };
     let (base, contained) =
         contested.as_ref().map_or((previous, previous.epoch), |(room, epoch)| (room, *epoch));
     let id = successors::new_id(rank, base.epoch);
-    create::create_local(tx, id, previous.kind, previous.suite, at_hub).await?;
-    if roster_checks::is_intact(tx.vault.db()?, previous).await? {
+    create::create_local(tx, id, previous.kind, previous.suite, at_hub)?;
+    if roster_checks::is_intact(tx.vault.db()?, previous)? {
         let text = format!(
             "This group continues in a new group of the same name, at {hub}. Update Posthouse to see both as one."
         );
         let text = MimiContent::text(rand::random(), &text).map_err(|fault| failed(doing, &fault))?;
         let text = text.with_extras(&Extras { fallback: Some(true), ..Extras::default() });
-        tx.queue_control(&previous.room, &text.to_cbor()).await?;
+        tx.queue_control(&previous.room, &text.to_cbor())?;
     }
     let succession = Succession {
         previous: base.room,
@@ -85,37 +81,34 @@ pub(crate) async fn found(
         is_settled: false,
         is_set_aside: false,
         skipped: Vec::new(),
-        based_on: Some(lineage::known_epoch(tx, base).await?.min(contained)),
+        based_on: Some(lineage::known_epoch(tx, base)?.min(contained)),
         is_acting: role < Role::Owner && purpose != Purpose::TakeOver,
         keeps_chat: false,
         is_rival: false,
     };
-    successors::put(tx.vault.db()?, &id, &succession, Some(tx.now)).await?;
-    switch::relink(tx, &previous.room).await?;
+    successors::put(tx.vault.db()?, &id, &succession, Some(tx.now))?;
+    switch::relink(tx, &previous.room)?;
     if previous.state == RoomState::Broken {
         // The comparison asks the former relay again whether it has suspended the account.
-        tx.compare_rooms_soon().await?;
+        tx.compare_rooms_soon()?;
     }
-    for account in awaited_members::all(tx.vault.db()?, &previous.chat).await? {
-        changes::insert_carried(tx.vault.db()?, &id, &account, tx.now).await?;
+    for account in awaited_members::all(tx.vault.db()?, &previous.chat)? {
+        changes::insert_carried(tx.vault.db()?, &id, &account, tx.now)?;
     }
-    devices::reconcile(tx, &id, &own, Urgency::Now).await
+    devices::reconcile(tx, &id, &own, Urgency::Now)
 }
 
 /// Returns the former room that an owner has to continue to win against an open offer, and the epoch up to which the current room
 /// contains it. A successor of the current room would lose together with that room.
-async fn contested_room(
-    tx: &mut ClientTx<'_>,
-    current: &RoomRow,
-) -> Result<Option<(RoomRow, Epoch)>, ClientError> {
+fn contested_room(tx: &mut ClientTx<'_>, current: &RoomRow) -> Result<Option<(RoomRow, Epoch)>, ClientError> {
     let (db, own) = (tx.vault.db()?, tx.owner.account.id());
-    let offers = requests::offers(db, &current.room).await?;
-    let way = [vec![current.room], successors::ancestors(db, &current.room).await?].concat();
+    let offers = requests::offers(db, &current.room)?;
+    let way = [vec![current.room], successors::ancestors(db, &current.room)?].concat();
     for (followed, former) in way.iter().zip(&way[1..]).rev() {
         if successors::rank(followed) < Role::Owner
             && offers.iter().any(|(offer, _)| offer.continues == Some(*former))
-            && owners::is_owner(db, former, &own).await?
-            && let Some(former) = room::by_id(db, former).await?
+            && owners::is_owner(db, former, &own)?
+            && let Some(former) = room::by_id(db, former)?
         {
             let contained = successors::founder_epoch(followed).unwrap_or(former.epoch);
             return Ok(Some((former, contained)));

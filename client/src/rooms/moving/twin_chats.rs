@@ -18,7 +18,7 @@ use crate::vault::rooms::successors::Succession;
 use crate::vault::rooms::{memberships, room, successors};
 
 /// Processes a member's word that the group of `room` has left some rooms.
-pub(crate) async fn merge(
+pub(crate) fn merge(
     tx: &mut ClientTx<'_>,
     room: &RoomRow,
     (by, time): (AccountId, Millis),
@@ -32,16 +32,16 @@ pub(crate) async fn merge(
         let is_twin = |twin: &RoomRow| {
             twin.is_current() && !twin.is_over() && twin.chat != room.chat && twin.kind == room.kind
         };
-        let Some(twin) = room::by_id(db, id).await?.filter(is_twin) else { continue };
-        let first = successors::ancestors(db, &room.room).await?.pop().unwrap_or(room.room);
-        let ours = [vec![first], successors::descent(db, &first).await?].concat();
-        let theirs = [vec![*id], successors::descent(db, id).await?].concat();
+        let Some(twin) = room::by_id(db, id)?.filter(is_twin) else { continue };
+        let first = successors::ancestors(db, &room.room)?.pop().unwrap_or(room.room);
+        let ours = [vec![first], successors::descent(db, &first)?].concat();
+        let theirs = [vec![*id], successors::descent(db, id)?].concat();
         let distance = ours.iter().position(|ancestor| ancestor == id);
         let skipped: Vec<_> = ours.iter().take(distance.unwrap_or(0)).skip(1).copied().collect();
         // Without this check, an admin of two unrelated groups could merge them.
         if successors::wins(&ours, &theirs)
-            && let Some(first) = room::by_id(db, &first).await?
-            && is_backed(tx, &twin, room, &by).await?
+            && let Some(first) = room::by_id(db, &first)?
+            && is_backed(tx, &twin, room, &by)?
         {
             let leaves = tx.vault.room(&first.room).map(|(state, _)| state.members()).unwrap_or_default();
             let succession = Succession {
@@ -59,44 +59,43 @@ pub(crate) async fn merge(
                 keeps_chat: true,
                 is_rival: distance.is_none(),
             };
-            successors::put(tx.vault.db()?, &first.room, &succession, Some(time)).await?;
-            keep_draft(tx, &twin.chat, &room.chat).await?;
-            switch::relink(tx, id).await?;
+            successors::put(tx.vault.db()?, &first.room, &succession, Some(time))?;
+            keep_draft(tx, &twin.chat, &room.chat)?;
+            switch::relink(tx, id)?;
         }
     }
     Ok(())
 }
 
 /// Checks whether `by` could have moved the twin to `room`. Unless they could have added its members there, nothing may differ.
-async fn is_backed(
+fn is_backed(
     tx: &mut ClientTx<'_>,
     twin: &RoomRow,
     room: &RoomRow,
     by: &AccountId,
 ) -> Result<bool, ClientError> {
-    let (Some(ours), Some(theirs)) =
-        (lineage::group_state(tx, twin).await?, lineage::group_state(tx, room).await?)
+    let (Some(ours), Some(theirs)) = (lineage::group_state(tx, twin)?, lineage::group_state(tx, room)?)
     else {
         return Ok(false);
     };
     let db = tx.vault.db()?;
-    let mut ours = GroupState { context: owners::as_decided(db, &twin.room, ours.context).await?, ..ours };
-    let awaited = statements::absent(db, twin).await?;
+    let mut ours = GroupState { context: owners::as_decided(db, &twin.room, ours.context)?, ..ours };
+    let awaited = statements::absent(db, twin)?;
     ours.members.extend(awaited.into_iter().filter(|account| theirs.members.contains(account)));
     let may_add = theirs.context.role(by) >= theirs.context.policy.add;
     let role = if may_add { ours.context.role(by) } else { Role::Member };
-    Ok(memberships::belongs(db, twin, by).await?
-        && memberships::belongs(db, room, by).await?
+    Ok(memberships::belongs(db, twin, by)?
+        && memberships::belongs(db, room, by)?
         && succession_rules::is_followed(&ours, &theirs, role, &BTreeSet::new()))
 }
 
 /// Appends the draft of the chat that disappears to that of the other one.
-async fn keep_draft(tx: &mut ClientTx<'_>, from: &RoomId, to: &RoomId) -> Result<(), ClientError> {
+fn keep_draft(tx: &mut ClientTx<'_>, from: &RoomId, to: &RoomId) -> Result<(), ClientError> {
     let (db, [from, to]) = (tx.vault.db()?, [from, to].map(|chat| format!("draft/{chat}")));
     let text = |record: Option<Record>| serde_json::from_str::<String>(&record?.value?).ok();
-    let Some(moved) = text(records::find(db, &from).await?) else { return Ok(()) };
-    let texts: Vec<_> = text(records::find(db, &to).await?).into_iter().chain([moved]).collect();
+    let Some(moved) = text(records::find(db, &from)?) else { return Ok(()) };
+    let texts: Vec<_> = text(records::find(db, &to)?).into_iter().chain([moved]).collect();
     // With the earliest possible times, a device that merges late overwrites nothing that the user has typed since.
-    records::set(db, &to, serde_json::to_string(&texts.join("\n")).ok(), Millis(1)).await?;
-    Ok(records::set(db, &from, None, Millis(1)).await?)
+    records::set(db, &to, serde_json::to_string(&texts.join("\n")).ok(), Millis(1))?;
+    Ok(records::set(db, &from, None, Millis(1))?)
 }

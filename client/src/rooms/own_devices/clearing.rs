@@ -27,7 +27,7 @@ pub(crate) fn read(record: &Record) -> Option<Cleared> {
 }
 
 /// Applies a record to a range of local numbers. Returns whether it has deleted a message.
-pub(crate) async fn follow(
+pub(crate) fn follow(
     tx: &mut ClientTx<'_>,
     record: &Record,
     locals: (u64, u64),
@@ -36,17 +36,17 @@ pub(crate) async fn follow(
     let (Some(conversation), Some(cleared)) = (conversation, read(record)) else { return Ok(false) };
     // Imports that arrive later compare themselves with the record.
     if locals == EVERYTHING {
-        tx.files |= imported::clear(tx.vault.db()?, &conversation, cleared.at).await? > 0;
+        tx.files |= imported::clear(tx.vault.db()?, &conversation, cleared.at)? > 0;
     }
     let at_here = tx.local_time(cleared.at);
-    let any = clearing::follow(tx.vault.db()?, &conversation, &cleared, at_here, locals).await?;
+    let any = clearing::follow(tx.vault.db()?, &conversation, &cleared, at_here, locals)?;
     // The task that deletes expired messages also deletes the files that no message has any more.
     tx.timers |= any;
     Ok(any)
 }
 
 /// Deletes a new message that another device has cleared already. Returns `false` if it did.
-pub(crate) async fn catch_up(
+pub(crate) fn catch_up(
     tx: &mut ClientTx<'_>,
     within: &ConversationId,
     local: u64,
@@ -54,19 +54,15 @@ pub(crate) async fn catch_up(
     if tx.owner.account.now().devices().len() < 2 {
         return Ok(true);
     }
-    let Some(record) = records::find(tx.vault.db()?, &record(within)).await? else { return Ok(true) };
-    Ok(!follow(tx, &record, (local, local)).await?)
+    let Some(record) = records::find(tx.vault.db()?, &record(within))? else { return Ok(true) };
+    Ok(!follow(tx, &record, (local, local))?)
 }
 
 /// Deletes cleared messages from a part of the history that another device has transferred. That device may not have
 /// heard of the clearing yet.
-pub(crate) async fn catch_up_between(
-    tx: &mut ClientTx<'_>,
-    above: u64,
-    below: u64,
-) -> Result<(), ClientError> {
-    for record in records::beginning_with(tx.vault.db()?, PREFIX).await? {
-        follow(tx, &record, (above, below.saturating_sub(1))).await?;
+pub(crate) fn catch_up_between(tx: &mut ClientTx<'_>, above: u64, below: u64) -> Result<(), ClientError> {
+    for record in records::beginning_with(tx.vault.db()?, PREFIX)? {
+        follow(tx, &record, (above, below.saturating_sub(1)))?;
     }
     Ok(())
 }

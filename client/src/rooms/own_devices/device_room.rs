@@ -47,31 +47,29 @@ const MAX_MESSAGES: usize = 16;
 
 /// Creates the room if there is none, and queues changed records for the other devices. Returns
 /// `true` if there is something to send.
-pub(crate) async fn queue_changed_records(tx: &mut ClientTx<'_>) -> Result<bool, ClientError> {
+pub(crate) fn queue_changed_records(tx: &mut ClientTx<'_>) -> Result<bool, ClientError> {
     let account = tx.owner.account.now();
     if account.devices().len() < 2 {
         return Ok(false);
     }
     let now = tx.now;
-    let Some(room) = room::device_room(tx.vault.db()?).await? else {
+    let Some(room) = room::device_room(tx.vault.db()?)? else {
         let device = tx.owner.device.device_id();
         let before = account.devices().iter().take_while(|keys| keys.device != device).count() as u64;
         let since = tx.owner.registered.unwrap_or_default();
-        if !room::expects_device_room(tx.vault.db()?, now).await?
-            && now >= since.after(before * CREATE_DELAY_MS)
-        {
-            create_device_room(tx).await?;
+        if !room::expects_device_room(tx.vault.db()?, now)? && now >= since.after(before * CREATE_DELAY_MS) {
+            create_device_room(tx)?;
         }
         return Ok(false);
     };
-    let there = members::find(tx.vault.db()?, &room, &account.id()).await?;
+    let there = members::find(tx.vault.db()?, &room, &account.id())?;
     if there.is_none_or(|there| there.devices < 2) {
         return Ok(false);
     }
-    records::mirror(tx.vault.db()?, now).await?;
-    system_messages::delete_old_control(tx.vault.db()?, &room, now).await?;
+    records::mirror(tx.vault.db()?, now)?;
+    system_messages::delete_old_control(tx.vault.db()?, &room, now)?;
     for told in 0..MAX_MESSAGES {
-        if !send_records(tx, &room).await? {
+        if !send_records(tx, &room)? {
             return Ok(told > 0);
         }
     }
@@ -79,47 +77,42 @@ pub(crate) async fn queue_changed_records(tx: &mut ClientTx<'_>) -> Result<bool,
     Ok(true)
 }
 
-async fn create_device_room(tx: &mut ClientTx<'_>) -> Result<(), ClientError> {
+fn create_device_room(tx: &mut ClientTx<'_>) -> Result<(), ClientError> {
     let (own, kind) = (tx.owner.account.id(), RoomKind::Own);
     let room = RoomId::new(rand::random());
-    create_local(tx, room, kind, DEFAULT_SUITE, |hub| RoomContext { kind, ..RoomContext::direct(hub) })
-        .await?;
-    devices::reconcile(tx, &room, &own, Urgency::Now).await
+    create_local(tx, room, kind, DEFAULT_SUITE, |hub| RoomContext { kind, ..RoomContext::direct(hub) })?;
+    devices::reconcile(tx, &room, &own, Urgency::Now)
 }
 
 /// Queues one message with records that the other devices do not have. Returns `false` if there are
 /// none.
-async fn send_records(tx: &mut ClientTx<'_>, room: &RoomId) -> Result<bool, ClientError> {
+fn send_records(tx: &mut ClientTx<'_>, room: &RoomId) -> Result<bool, ClientError> {
     let (mut length, mut told) = (0, Vec::new());
-    let unsynced = records::unsynced(tx.vault.db()?, MAX_RECORDS).await?;
+    let unsynced = records::unsynced(tx.vault.db()?, MAX_RECORDS)?;
     let any = !unsynced.is_empty();
     for record in unsynced {
         let Ok(encoded) = encode(&record) else {
             // For example, a draft of the maximum message length: it stays on this device.
-            records::set_synced(tx.vault.db()?, &record).await?;
+            records::set_synced(tx.vault.db()?, &record)?;
             continue;
         };
         length += encoded.to_cbor().len();
         if length > MAX_RECORD && !told.is_empty() {
             break;
         }
-        records::set_synced(tx.vault.db()?, &record).await?;
+        records::set_synced(tx.vault.db()?, &record)?;
         told.push(encoded);
     }
     if !told.is_empty() {
         let records = List::new(told).map_err(|fault| too_large(&fault))?;
-        send(tx, room, &MimiContent::own_records(rand::random(), &OwnRecords { records })).await?;
+        send(tx, room, &MimiContent::own_records(rand::random(), &OwnRecords { records }))?;
     }
     Ok(any)
 }
 
 /// Queues content for the other devices.
-pub(crate) async fn send(
-    tx: &mut ClientTx<'_>,
-    room: &RoomId,
-    content: &MimiContent,
-) -> Result<(), ClientError> {
-    tx.queue_control(room, &content.to_cbor()).await.map(drop)
+pub(crate) fn send(tx: &mut ClientTx<'_>, room: &RoomId, content: &MimiContent) -> Result<(), ClientError> {
+    tx.queue_control(room, &content.to_cbor()).map(drop)
 }
 
 fn encode(record: &Record) -> Result<OwnRecord, posthouse_spec::Malformed> {
@@ -133,12 +126,12 @@ pub(crate) fn too_large(fault: &posthouse_spec::Malformed) -> VaultError {
 }
 
 /// Processes content from another device.
-pub(crate) async fn take(
+pub(crate) fn take(
     tx: &mut ClientTx<'_>,
     message: &Unattributed,
     content: &MimiContent,
 ) -> Result<(), ClientError> {
-    if tx.note_control(message).await?.is_none() {
+    if tx.note_control(message)?.is_none() {
         return Ok(());
     }
     match content.as_own_records() {
@@ -149,7 +142,7 @@ pub(crate) async fn take(
                     time: told.time,
                     value: told.value.as_ref().map(|value| value.as_str().to_owned()),
                 };
-                hear(tx, &record).await?;
+                hear(tx, &record)?;
             }
         }
         Some(Err(fault)) => tracing::info!(%fault, "received malformed records from another own device"),
@@ -161,7 +154,7 @@ pub(crate) async fn take(
 
 /// Merges a record of another device. A malformed record is dropped, because it would break every
 /// reader.
-pub(crate) async fn hear(tx: &mut ClientTx<'_>, record: &Record) -> Result<(), ClientError> {
+pub(crate) fn hear(tx: &mut ClientTx<'_>, record: &Record) -> Result<(), ClientError> {
     if !is_valid(record) {
         // Logs only the kind: the full name may be private, such as the name of a list.
         let kind = record.name.split('/').next();
@@ -170,19 +163,19 @@ pub(crate) async fn hear(tx: &mut ClientTx<'_>, record: &Record) -> Result<(), C
     }
     // Of two devices that have cleared a chat at once, both count. Records are sent again when a device joins.
     if record.name.starts_with(clearing::PREFIX)
-        && records::find(tx.vault.db()?, &record.name).await?.as_ref() != Some(record)
+        && records::find(tx.vault.db()?, &record.name)?.as_ref() != Some(record)
     {
-        clearing::follow(tx, record, clearing::EVERYTHING).await?;
+        clearing::follow(tx, record, clearing::EVERYTHING)?;
     }
     // Of two devices that have read a message, the first one counts, although its record is older.
-    if records::merge(tx.vault.db()?, record).await? || record.name.starts_with("expiry/") {
-        apply(tx, record).await?;
+    if records::merge(tx.vault.db()?, record)? || record.name.starts_with("expiry/") {
+        apply(tx, record)?;
     }
     // A linked device has a copy of the records, and takes the links from them when they are sent again.
     if record.name.starts_with(shared_links::PREFIX)
-        && let Some(applicant) = shared_links::follow(tx, &record.name).await?
+        && let Some(applicant) = shared_links::follow(tx, &record.name)?
     {
-        let shown = link_applicants::shown(tx, &applicant).await?;
+        let shown = link_applicants::shown(tx, &applicant)?;
         tx.emit(Event::Applicant(shown));
     }
     Ok(())
@@ -208,58 +201,58 @@ fn is_valid(record: &Record) -> bool {
 }
 
 /// Applies a change that another device made.
-async fn apply(tx: &mut ClientTx<'_>, record: &Record) -> Result<(), ClientError> {
+fn apply(tx: &mut ClientTx<'_>, record: &Record) -> Result<(), ClientError> {
     if own_profile::has_record(&record.name) {
         let account = tx.owner.account.id();
-        tx.files |= own_profile::follow_records(tx.vault.db()?, account).await?;
+        tx.files |= own_profile::follow_records(tx.vault.db()?, account)?;
     }
     let Some((kind, of)) = record.name.split_once('/') else { return Ok(()) };
     let (value, now) = (record.value.as_deref(), tx.now);
     match kind {
         "successor" => {
             if let Some((_, succession)) = successors::read(record) {
-                switch::relink(tx, &succession.previous).await?;
+                switch::relink(tx, &succession.previous)?;
             }
         }
         "admitted" => {
             if let Ok(room) = of.parse() {
-                welcome::accept_if_admitted(tx, &room).await?;
+                welcome::accept_if_admitted(tx, &room)?;
             }
         }
         "import" | "import-part" => tx.files = true,
         "hidden" => {
             if let (Some(id), Some(how)) = (MessageId::from_slice(&decode_hex(of)), value) {
-                actions::hide_named(tx.vault.db()?, &id, how).await?;
+                actions::hide_named(tx.vault.db()?, &id, how)?;
                 tx.files = true;
             }
         }
         "expiry" => {
             if let (Some(id), Some(expires)) = (MessageId::from_slice(&decode_hex(of)), json::<u64>(value)) {
-                timers::follow(tx, &id, Millis(expires)).await?;
+                timers::follow(tx, &id, Millis(expires))?;
             }
         }
         "read" => {
             if let Some(until) = json::<u64>(value).map(Millis) {
                 let time = record.time.min(now);
-                mark_read(tx, &decode_hex(of), until, time).await?;
+                mark_read(tx, &decode_hex(of), until, time)?;
                 if let Ok(chat) = of.parse()
-                    && postponed::since(tx.vault.db()?, &chat).await?.is_some()
+                    && postponed::since(tx.vault.db()?, &chat)?.is_some()
                 {
-                    early_read_marks::put(tx.vault.db()?, &ReadMark { chat, until, time }).await?;
+                    early_read_marks::put(tx.vault.db()?, &ReadMark { chat, until, time })?;
                 }
             }
         }
         "refused" => {
             let Some(room) = RoomId::from_slice(&decode_hex(of)) else { return Ok(()) };
             if value.is_some() {
-                requests::reject(tx.vault.db()?, &room).await?;
-                deferred::clear(tx.vault.db()?, &room).await?;
-            } else if let Some(request) = requests::by_room(tx.vault.db()?, &room).await? {
-                requests::reopen(tx.vault.db()?, &request.account).await?;
-                let (_, standing) = contacts::alias_and_standing(tx.vault.db()?, &request.account).await?;
+                requests::reject(tx.vault.db()?, &room)?;
+                deferred::clear(tx.vault.db()?, &room)?;
+            } else if let Some(request) = requests::by_room(tx.vault.db()?, &room)? {
+                requests::reopen(tx.vault.db()?, &request.account)?;
+                let (_, standing) = contacts::alias_and_standing(tx.vault.db()?, &request.account)?;
                 // Following a move accepts nothing else from the mover.
                 if standing == Relationship::Contact && request.continues.is_none() {
-                    requests::answer(tx.vault.db()?, &request.account, Answer::Accepted).await?;
+                    requests::answer(tx.vault.db()?, &request.account, Answer::Accepted)?;
                 }
                 tx.work = true;
             }
@@ -269,14 +262,14 @@ async fn apply(tx: &mut ClientTx<'_>, record: &Record) -> Result<(), ClientError
             if let (Some(account), Some([consent, blocked])) =
                 (AccountId::from_slice(&decode_hex(of)), standing)
             {
-                set_contact(tx, &account, consent == 1, blocked == 1).await?;
+                set_contact(tx, &account, consent == 1, blocked == 1)?;
             }
         }
         "retention" => {
             if let Some(room) = RoomId::from_slice(&decode_hex(of)) {
                 // The id may also be that of an account: both have the same length.
                 let days = json::<u64>(value).filter(|days| *days > 0);
-                retention::set(tx.vault.db()?, &ConversationId::Room(room), days).await?;
+                retention::set(tx.vault.db()?, &ConversationId::Room(room), days)?;
             }
         }
         "privacy" => {
@@ -290,23 +283,23 @@ async fn apply(tx: &mut ClientTx<'_>, record: &Record) -> Result<(), ClientError
             };
             let within = RoomId::from_slice(&decode_hex(of)).map(ConversationId::Room);
             if of.is_empty() || within.is_some() {
-                privacy::set(tx.vault.db()?, within.as_ref(), &change).await?;
-                slot_state::want_all(tx.vault.db()?).await?;
+                privacy::set(tx.vault.db()?, within.as_ref(), &change)?;
+                slot_state::want_all(tx.vault.db()?)?;
             }
         }
         "list" => {
-            broadcast_lists::delete(tx.vault.db()?, of).await?;
+            broadcast_lists::delete(tx.vault.db()?, of)?;
             if let Some(people) = json::<Vec<Alias>>(value) {
-                broadcast_lists::insert(tx.vault.db()?, of, now).await?;
+                broadcast_lists::insert(tx.vault.db()?, of, now)?;
                 for alias in people {
-                    broadcast_lists::add(tx.vault.db()?, of, &alias).await?;
+                    broadcast_lists::add(tx.vault.db()?, of, &alias)?;
                 }
             }
         }
         "device" => {
             if let (Some(device), Some(name)) = (DeviceId::from_slice(&decode_hex(of)), json::<String>(value))
             {
-                device_names::put(tx.vault.db()?, &device, &name).await?;
+                device_names::put(tx.vault.db()?, &device, &name)?;
             }
         }
         // All other records are read directly from their table.
@@ -326,23 +319,23 @@ fn json<T: DeserializeOwned>(value: Option<&str>) -> Option<T> {
 
 /// Marks messages up to a time as read, because they were read on another device, `at` the latest.
 /// This starts their timers if that device is of a version that sends no `expiry` records.
-pub(crate) async fn mark_read(
+pub(crate) fn mark_read(
     tx: &mut ClientTx<'_>,
     conversation: &[u8],
     until: Millis,
     at: Millis,
 ) -> Result<(), ClientError> {
-    for (local, room) in message::read_until(tx.vault.db()?, conversation, until).await? {
-        tx.timers |= expiry::start(tx.vault.db()?, local, at).await?.is_some();
+    for (local, room) in message::read_until(tx.vault.db()?, conversation, until)? {
+        tx.timers |= expiry::start(tx.vault.db()?, local, at)?.is_some();
         if let Some(room) = room {
-            slot_state::want(tx.vault.db()?, &room, SlotKind::Receipts).await?;
+            slot_state::want(tx.vault.db()?, &room, SlotKind::Receipts)?;
         }
     }
     Ok(())
 }
 
 /// Sets whether an account is a contact, and whether it is blocked.
-async fn set_contact(
+fn set_contact(
     tx: &mut ClientTx<'_>,
     account: &AccountId,
     consent: bool,
@@ -352,34 +345,34 @@ async fn set_contact(
     // The values must be exactly those of the record. Otherwise the devices would correct each
     // other forever.
     if consent {
-        contacts::consent(&mut *db, account).await?;
+        contacts::consent(db, account)?;
     } else {
-        person::forget(&mut *db, account).await?;
+        person::forget(db, account)?;
     }
-    let (_, standing) = contacts::alias_and_standing(&mut *db, account).await?;
+    let (_, standing) = contacts::alias_and_standing(db, account)?;
     if blocked != (standing == Relationship::Blocked) {
-        contacts::set_blocked(&mut *db, account, blocked).await?;
+        contacts::set_blocked(db, account, blocked)?;
     }
     if blocked {
-        for request in requests::open(&mut *db).await?.iter().filter(|request| request.account == *account) {
-            requests::reject(&mut *db, &request.room).await?;
-            deferred::clear(&mut *db, &request.room).await?;
+        for request in requests::open(db)?.iter().filter(|request| request.account == *account) {
+            requests::reject(db, &request.room)?;
+            deferred::clear(db, &request.room)?;
         }
     } else if consent {
-        requests::reopen(&mut *db, account).await?;
-        requests::answer(&mut *db, account, Answer::Accepted).await?;
+        requests::reopen(db, account)?;
+        requests::answer(db, account, Answer::Accepted)?;
     }
     tx.work = true;
     Ok(())
 }
 
 /// Hides a new message that another device has already hidden. Returns `false` if it did.
-pub(crate) async fn catch_up(tx: &mut ClientTx<'_>, id: &MessageId) -> Result<bool, ClientError> {
+pub(crate) fn catch_up(tx: &mut ClientTx<'_>, id: &MessageId) -> Result<bool, ClientError> {
     if tx.owner.account.now().devices().len() < 2 {
         return Ok(true);
     }
-    let hidden = records::find(tx.vault.db()?, &format!("hidden/{id}")).await?;
+    let hidden = records::find(tx.vault.db()?, &format!("hidden/{id}"))?;
     let Some(how) = hidden.and_then(|hidden| hidden.value) else { return Ok(true) };
-    actions::hide_named(tx.vault.db()?, id, &how).await?;
+    actions::hide_named(tx.vault.db()?, id, &how)?;
     Ok(false)
 }

@@ -41,9 +41,9 @@ pub(crate) fn room_of(owner: &Owner) -> RoomRow {
 }
 
 /// Returns the room of a stored message, which may be that of the notes.
-pub(crate) async fn or_room(tx: &mut ClientTx<'_>, id: &RoomId) -> Result<Option<RoomRow>, VaultError> {
+pub(crate) fn or_room(tx: &mut ClientTx<'_>, id: &RoomId) -> Result<Option<RoomRow>, VaultError> {
     let notes = room_of(tx.owner);
-    if notes.room == *id { Ok(Some(notes)) } else { room::by_id(tx.vault.db()?, id).await }
+    if notes.room == *id { Ok(Some(notes)) } else { room::by_id(tx.vault.db()?, id) }
 }
 
 /// Checks whether content in the device room belongs to the notes. A later version may send other content there, which
@@ -56,16 +56,16 @@ pub(crate) fn is_note(content: &MimiContent) -> bool {
 
 /// Completes the notes that wait, if there is no other device. A note with files waits until the relay has them, from
 /// where a later device reads them.
-pub(crate) async fn keep_if_alone(tx: &mut ClientTx<'_>) -> Result<(), ClientError> {
+pub(crate) fn keep_if_alone(tx: &mut ClientTx<'_>) -> Result<(), ClientError> {
     if tx.owner.account.now().devices().len() > 1 {
         return Ok(());
     }
     let (own, now) = (tx.owner.account.id(), tx.now);
-    for note in outbox::waiting_notes(tx.vault.db()?, &own).await? {
+    for note in outbox::waiting_notes(tx.vault.db()?, &own)? {
         let (content, written) = match note.content {
             Some(content) => (content, None),
             None => {
-                let written = order::written(tx.vault.db()?, note.local, note.sent).await?;
+                let written = order::written(tx.vault.db()?, note.local, note.sent)?;
                 let content = note.body.to_content(written);
                 let content = content.map_err(|fault| VaultError::Content(format!("a note: {fault}")))?;
                 (content.to_cbor(), Some(written))
@@ -73,10 +73,10 @@ pub(crate) async fn keep_if_alone(tx: &mut ClientTx<'_>) -> Result<(), ClientErr
         };
         let id = message_id(&own, &note.room, &content);
         if let Some(written) = written {
-            order::put(tx.vault.db()?, note.local, written, Some(&id)).await?;
+            order::put(tx.vault.db()?, note.local, written, Some(&id))?;
         }
-        outbox::keep_here(tx.vault.db()?, note.local, &id).await?;
-        tx.timers |= expiry::start(tx.vault.db()?, note.local, now).await?.is_some();
+        outbox::keep_here(tx.vault.db()?, note.local, &id)?;
+        tx.timers |= expiry::start(tx.vault.db()?, note.local, now)?.is_some();
         if note.shown {
             tx.emit(Event::Accepted { local: note.local, room: note.room });
         }

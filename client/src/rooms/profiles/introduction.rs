@@ -3,11 +3,11 @@
 use posthouse_spec::cbor::{Cbor as _, Octets, Text};
 use posthouse_spec::content::{Fact, MimiContent, Profile};
 use posthouse_spec::{AccountId, Alias, MessageId};
+use rusqlite::Connection;
 
 use crate::error::{ClientError, VaultError};
 use crate::rooms::client_tx::ClientTx;
 use crate::vault::account::own_profile;
-use crate::vault::db::sql::SqliteConnection;
 use crate::vault::delivery::outgoing::To;
 use crate::vault::delivery::{outbox, outgoing};
 use crate::vault::messages::message;
@@ -16,41 +16,39 @@ use crate::vault::people::contacts::Relationship;
 use crate::vault::people::{contacts, profiles};
 
 /// Queues the profile before a text, unless the conversation has this version. A person who has never written does not get it.
-pub(crate) async fn before_text(
+pub(crate) fn before_text(
     tx: &mut ClientTx<'_>,
     to: &To,
     within: Option<&ConversationId>,
 ) -> Result<(), ClientError> {
     match within {
         Some(ConversationId::Peer(peer)) if *peer == tx.owner.account.id() => Ok(()),
-        Some(ConversationId::Peer(peer)) if !message::has_written(tx.vault.db()?, peer).await? => Ok(()),
-        Some(_) => queue(tx, to).await,
+        Some(ConversationId::Peer(peer)) if !message::has_written(tx.vault.db()?, peer)? => Ok(()),
+        Some(_) => queue(tx, to),
         None => Ok(()),
     }
 }
 
 /// Queues the profile for a person whose request for a direct room the user has accepted.
-pub(crate) async fn after_accepting(tx: &mut ClientTx<'_>, alias: &Alias) -> Result<(), ClientError> {
-    queue(tx, &To::Person(alias.clone())).await
+pub(crate) fn after_accepting(tx: &mut ClientTx<'_>, alias: &Alias) -> Result<(), ClientError> {
+    queue(tx, &To::Person(alias.clone()))
 }
 
 /// Queues the profile when the first thing arrives from a person to whom the user has written. Call it before that is stored. Their
 /// profile counts too, so both people have a name for the other once a request is accepted.
-pub(crate) async fn answer(tx: &mut ClientTx<'_>, peer: &AccountId) -> Result<(), ClientError> {
-    if message::has_written(tx.vault.db()?, peer).await?
-        || !message::was_written_to(tx.vault.db()?, peer).await?
-    {
+pub(crate) fn answer(tx: &mut ClientTx<'_>, peer: &AccountId) -> Result<(), ClientError> {
+    if message::has_written(tx.vault.db()?, peer)? || !message::was_written_to(tx.vault.db()?, peer)? {
         return Ok(());
     }
-    match contacts::alias_and_standing(tx.vault.db()?, peer).await? {
-        (Some(alias), Relationship::Contact) => queue(tx, &To::Person(alias)).await,
+    match contacts::alias_and_standing(tx.vault.db()?, peer)? {
+        (Some(alias), Relationship::Contact) => queue(tx, &To::Person(alias)),
         _ => Ok(()),
     }
 }
 
-async fn queue(tx: &mut ClientTx<'_>, to: &To) -> Result<(), ClientError> {
-    let Some(profile) = published_profile(tx.vault.db()?).await? else { return Ok(()) };
-    if !profiles::introduce(tx.vault.db()?, &to.to_string(), profile.version).await? {
+fn queue(tx: &mut ClientTx<'_>, to: &To) -> Result<(), ClientError> {
+    let Some(profile) = published_profile(tx.vault.db()?)? else { return Ok(()) };
+    if !profiles::introduce(tx.vault.db()?, &to.to_string(), profile.version)? {
         return Ok(());
     }
     let content = MimiContent::fact(rand::random(), &Fact::Profile(Box::new(profile))).to_cbor();
@@ -59,15 +57,15 @@ async fn queue(tx: &mut ClientTx<'_>, to: &To) -> Result<(), ClientError> {
     let id = MessageId::new(rand::random());
     let mark =
         outgoing::Outgoing { to, author: &author, id: &id, about: None, content: &content, quiet: true };
-    let queued = outgoing::insert_mark(tx.vault.db()?, &mark, now).await?;
+    let queued = outgoing::insert_mark(tx.vault.db()?, &mark, now)?;
     tx.work = true;
-    Ok(outbox::intend_to(tx.vault.db()?, queued, to).await?)
+    Ok(outbox::intend_to(tx.vault.db()?, queued, to)?)
 }
 
 /// Returns the profile in the format for other people.
-async fn published_profile(db: &mut SqliteConnection) -> Result<Option<Profile>, VaultError> {
-    let Some((since, profile)) = own_profile::find(&mut *db).await? else { return Ok(None) };
-    let large_picture = own_profile::large_picture(db).await?;
+fn published_profile(db: &Connection) -> Result<Option<Profile>, VaultError> {
+    let Some((since, profile)) = own_profile::find(db)? else { return Ok(None) };
+    let large_picture = own_profile::large_picture(db)?;
     let fault = |fault| VaultError::Content(format!("this account's profile: {fault}"));
     Ok(Some(Profile {
         version: since.0,

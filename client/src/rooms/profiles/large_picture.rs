@@ -61,7 +61,7 @@ pub(crate) struct Arrival {
 ///
 /// An older client omits the reference when it sends a room's profile again, and a linked device gets profiles without their
 /// references. So a reference stays, or is added, as long as the small picture is the same.
-pub(crate) async fn take(
+pub(crate) fn take(
     tx: &mut ClientTx<'_>,
     owner: PictureOwner,
     reference: Option<&Attachment>,
@@ -71,12 +71,12 @@ pub(crate) async fn take(
         reference.and_then(StoredFile::from_content).filter(|file| file.size <= MAX_LARGE_PICTURE as u64);
     let replaces = match (arrival.wins, arrival.same_picture) {
         (true, same_picture) => !same_picture || file.is_some(),
-        (false, true) => large_pictures::find(tx.vault.db()?, owner).await?.is_none(),
+        (false, true) => large_pictures::find(tx.vault.db()?, owner)?.is_none(),
         (false, false) => false,
     };
     if replaces {
         let large = file.map(|file| LargePicture { file, sealed: None });
-        tx.files |= large_pictures::replace(tx.vault.db()?, owner, large.as_ref(), false).await?;
+        tx.files |= large_pictures::replace(tx.vault.db()?, owner, large.as_ref(), false)?;
     }
     Ok(())
 }
@@ -84,7 +84,7 @@ pub(crate) async fn take(
 /// Takes over the own large picture from the records that a linked device has got.
 pub(crate) async fn follow_own(context: &Context) -> Result<(), VaultError> {
     let mut tx = context.vault.begin().await?;
-    let changed = own_profile::follow_records(tx.db()?, context.owner.account.id()).await?;
+    let changed = own_profile::follow_records(tx.db()?, context.owner.account.id())?;
     tx.commit().await?;
     if changed {
         context.signals.files.notify_waiters();
@@ -100,7 +100,7 @@ pub(crate) async fn chunk(context: &Context, picture: &LargePicture) -> Result<V
     let download = Download { context, local: None, file: &picture.file, others: BTreeSet::new() };
     let sealed = download.first_chunk().await?;
     let mut tx = context.vault.begin().await?;
-    large_pictures::put_sealed(tx.db()?, &picture.file, &sealed).await?;
+    large_pictures::put_sealed(tx.db()?, &picture.file, &sealed)?;
     tx.commit().await?;
     Ok(sealed)
 }

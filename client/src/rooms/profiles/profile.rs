@@ -38,7 +38,7 @@ pub(crate) fn check(name: &str, description: &str, picture: Option<&[u8]>) -> Re
 }
 
 /// Processes a room profile from a member. `renames` is what the author says about the change.
-pub(crate) async fn take(
+pub(crate) fn take(
     tx: &mut ClientTx<'_>,
     room: &RoomId,
     context: &RoomContext,
@@ -47,7 +47,7 @@ pub(crate) async fn take(
     (info, renames): (&RoomInfo, Option<bool>),
     time: EventTime,
 ) -> Result<(), ClientError> {
-    let before = profiles::find(tx.vault.db()?, room).await?;
+    let before = profiles::find(tx.vault.db()?, room)?;
     let role = context.role(sender);
     let version = if role >= context.policy.change {
         info.version.max(UNCONFIRMED + 1)
@@ -67,17 +67,17 @@ pub(crate) async fn take(
     let wins = before.as_ref().is_none_or(|before| (row.version, row.id) > (before.version, before.id));
     let same_picture = before.as_ref().is_some_and(|before| before.picture == row.picture);
     let large = info.large_picture.as_ref();
-    large_picture::take(tx, PictureOwner::Room(*room), large, Arrival { wins, same_picture }).await?;
+    large_picture::take(tx, PictureOwner::Room(*room), large, Arrival { wins, same_picture })?;
     if wins {
-        profiles::put(tx.vault.db()?, room, &row).await?;
-        report_change(tx, room, before.as_ref(), &row, *sender, time).await?;
+        profiles::put(tx.vault.db()?, room, &row)?;
+        report_change(tx, room, before.as_ref(), &row, *sender, time)?;
     } else if let Some(renames) = renames
         && before.is_some_and(|before| before.version > row.version)
     {
         let by = Some(*sender);
         let told =
             if renames { RoomEvent::Named { by, name: row.name } } else { RoomEvent::Described { by } };
-        room_events::put_overtaken(tx, room, *sender, &told, time).await?;
+        room_events::put_overtaken(tx, room, *sender, &told, time)?;
     }
     Ok(())
 }
@@ -89,7 +89,7 @@ fn is_linked_device(tx: &ClientTx<'_>) -> bool {
 }
 
 /// Changes the profile, and sends it to the members if `spread` is set.
-pub(crate) async fn change(
+pub(crate) fn change(
     tx: &mut ClientTx<'_>,
     room: &RoomId,
     name: &str,
@@ -98,14 +98,14 @@ pub(crate) async fn change(
     spread: bool,
 ) -> Result<(), ClientError> {
     check(name, description, picture)?;
-    let before = profiles::find(tx.vault.db()?, room).await?;
+    let before = profiles::find(tx.vault.db()?, room)?;
     let replaced = before.as_ref().map_or(0, |before| before.version);
-    let change = OwnChange::after(tx, &ConversationId::Room(*room), replaced).await?;
-    let info = info(tx, room, change.version, name, description, picture).await?;
+    let change = OwnChange::after(tx, &ConversationId::Room(*room), replaced)?;
+    let info = info(tx, room, change.version, name, description, picture)?;
     let extras = Extras { renames: before.as_ref().map(|before| before.name != name), ..change.extras() };
     let content = MimiContent::room_info(rand::random(), &info).with_extras(&extras).to_cbor();
     let own = tx.owner.account.id();
-    let current = room::current_id(tx.vault.db()?, room).await?;
+    let current = room::current_id(tx.vault.db()?, room)?;
     let row = RoomProfileRow {
         version: info.version,
         id: message_id(&own, &current, &content),
@@ -113,25 +113,25 @@ pub(crate) async fn change(
         description: description.to_owned(),
         picture: picture.map(<[u8]>::to_vec),
     };
-    profiles::put(tx.vault.db()?, room, &row).await?;
-    own_settings::put(tx.vault.db()?, &ConversationId::Room(*room), None, row.version, &content).await?;
+    profiles::put(tx.vault.db()?, room, &row)?;
+    own_settings::put(tx.vault.db()?, &ConversationId::Room(*room), None, row.version, &content)?;
     if spread {
-        tx.queue_control(&current, &content).await?;
+        tx.queue_control(&current, &content)?;
     }
-    report_change(tx, room, before.as_ref(), &row, own, change.happened(row.id)).await
+    report_change(tx, room, before.as_ref(), &row, own, change.happened(row.id))
 }
 
 /// Sends the profile again, for members whom this device has just added.
-pub(crate) async fn offer(tx: &mut ClientTx<'_>, room: &RoomId) -> Result<(), ClientError> {
-    let Some(row) = profiles::find(tx.vault.db()?, room).await? else { return Ok(()) };
-    let info = info(tx, room, row.version, &row.name, &row.description, row.picture.as_deref()).await?;
+pub(crate) fn offer(tx: &mut ClientTx<'_>, room: &RoomId) -> Result<(), ClientError> {
+    let Some(row) = profiles::find(tx.vault.db()?, room)? else { return Ok(()) };
+    let info = info(tx, room, row.version, &row.name, &row.description, row.picture.as_deref())?;
     let content = MimiContent::room_info(rand::random(), &info).to_cbor();
-    let current = room::current_id(tx.vault.db()?, room).await?;
-    tx.queue_control(&current, &content).await.map(drop)
+    let current = room::current_id(tx.vault.db()?, room)?;
+    tx.queue_control(&current, &content).map(drop)
 }
 
 /// Returns a profile as it is sent, with the room's large picture.
-async fn info(
+fn info(
     tx: &mut ClientTx<'_>,
     room: &RoomId,
     version: u64,
@@ -139,7 +139,7 @@ async fn info(
     description: &str,
     picture: Option<&[u8]>,
 ) -> Result<RoomInfo, VaultError> {
-    let large = large_pictures::find(tx.vault.db()?, PictureOwner::Room(*room)).await?;
+    let large = large_pictures::find(tx.vault.db()?, PictureOwner::Room(*room))?;
     let fault = |fault| VaultError::Content(format!("the profile of a room: {fault}"));
     Ok(RoomInfo {
         version,
@@ -150,7 +150,7 @@ async fn info(
     })
 }
 
-async fn report_change(
+fn report_change(
     tx: &mut ClientTx<'_>,
     room: &RoomId,
     before: Option<&RoomProfileRow>,
@@ -166,9 +166,9 @@ async fn report_change(
     let by = Some(by);
     if renamed && !first {
         let told = RoomEvent::Named { by, name: now.name.clone() };
-        room_events::put(tx, room, by, &told, time).await
+        room_events::put(tx, room, by, &told, time)
     } else if before.is_some_and(|before| !same(before)) {
-        room_events::put(tx, room, by, &RoomEvent::Described { by }, time).await
+        room_events::put(tx, room, by, &RoomEvent::Described { by }, time)
     } else {
         Ok(())
     }

@@ -8,12 +8,12 @@ use posthouse_spec::limits::MAX_ANCESTORS;
 use posthouse_spec::room::RoomKind;
 use posthouse_spec::slot::SlotKind;
 use posthouse_spec::{Epoch, RoomId};
+use rusqlite::Connection;
 
 use crate::clock;
 use crate::error::{ClientError, VaultError};
 use crate::rooms::client_tx::ClientTx;
 use crate::vault::account::owner::Owner;
-use crate::vault::db::sql::SqliteConnection;
 use crate::vault::delivery::missing::MissingRow;
 use crate::vault::delivery::outbox::PendingMessage;
 use crate::vault::delivery::sent_counts::CountedMessage;
@@ -30,8 +30,8 @@ use crate::vault::rooms::room::RoomRow;
 pub(crate) const MAX_COUNT: u64 = 1 << 53;
 
 /// Gives an outgoing message its count and the head of the own chain. `id_room` is the room in its id.
-pub(crate) async fn stamp(
-    db: &mut SqliteConnection,
+pub(crate) fn stamp(
+    db: &Connection,
     owner: &Owner,
     item: &PendingMessage,
     (id_room, epoch): (RoomId, Epoch),
@@ -45,20 +45,20 @@ pub(crate) async fn stamp(
     }
     let account = owner.account.now();
     let unstamped = message_id(&account.id(), &id_room, &bytes);
-    let counted = sent_counts::of_message(&mut *db, item.local).await?;
+    let counted = sent_counts::of_message(db, item.local)?;
     let earlier = match counted.first() {
         Some((room, _)) if *room == item.room && !is_new_text => return Ok(bytes),
         Some(_) => counted.iter().map(|(_, id)| *id).take(MAX_ANCESTORS).collect(),
         // It was counted by the device that this vault was before.
         None => Vec::from_iter(extras.count.is_some().then_some(unstamped)),
     };
-    let provisional = earlier.first().copied().or(message::id_of(&mut *db, item.local).await?);
+    let provisional = earlier.first().copied().or(message::id_of(db, item.local)?);
     for target in [&mut content.replaces, &mut content.in_reply_to] {
         if let Some(id) = *target {
-            *target = Some(sent_counts::final_id(&mut *db, id).await?);
+            *target = Some(sent_counts::final_id(db, id)?);
         }
     }
-    let previous = sent_counts::newest(&mut *db, &item.room).await?;
+    let previous = sent_counts::newest(db, &item.room)?;
     let count = previous.as_ref().map_or(1, |previous| previous.count + 1);
     let earlier = List::new(earlier).ok().filter(|earlier| !earlier.is_empty());
     extras.count = Some(Count { number: count, previous: previous.map(|previous| previous.epoch), earlier });
@@ -66,12 +66,12 @@ pub(crate) async fn stamp(
     let bytes = content.with_extras(&extras).to_cbor();
     let id = message_id(&account.id(), &id_room, &bytes);
     let counted = CountedMessage { room: item.room, count, epoch, local: item.local, id, provisional };
-    sent_counts::put(db, &counted, clock::now()).await?;
+    sent_counts::put(db, &counted, clock::now())?;
     Ok(bytes)
 }
 
 /// Records the count of a message that arrived in the room `via`.
-pub(crate) async fn take(
+pub(crate) fn take(
     tx: &mut ClientTx<'_>,
     via: &RoomRow,
     message: &Unattributed,
@@ -81,44 +81,42 @@ pub(crate) async fn take(
     if !(1..MAX_COUNT).contains(&number) {
         return Ok(());
     }
-    let before = missing::raise(tx.vault.db()?, &room, &device, number).await?;
+    let before = missing::raise(tx.vault.db()?, &room, &device, number)?;
     if before >= Some(number) {
-        return Ok(missing::close(tx.vault.db()?, &Gap { device, room, first: number, last: number }).await?);
+        return Ok(missing::close(tx.vault.db()?, &Gap { device, room, first: number, last: number })?);
     }
     let previous = Newest { room, count: number - 1, epoch: count.previous.unwrap_or(Epoch(0)) };
-    note_gap(tx, via, message, before, &previous).await
+    note_gap(tx, via, message, before, &previous)
 }
 
 /// Processes a marker: the newest counts of its sender.
-pub(crate) async fn take_marker(
+pub(crate) fn take_marker(
     tx: &mut ClientTx<'_>,
     via: &RoomRow,
     message: &Unattributed,
     newest: &[Newest],
 ) -> Result<(), ClientError> {
     // Whatever caused the marker may have cost a request or its answer, too.
-    missing::ask_again(tx.vault.db()?, &via.current, Some(&message.device)).await?;
+    missing::ask_again(tx.vault.db()?, &via.current, Some(&message.device))?;
     tx.work = true;
     if via.is_current() && newest.iter().any(|newest| newest.room != via.room) {
         // The author may have entered this room only now, and has dropped its receipts until then.
-        slot_state::repeat(tx.vault.db()?, &via.room, SlotKind::Receipts).await?;
+        slot_state::repeat(tx.vault.db()?, &via.room, SlotKind::Receipts)?;
     }
     // A newcomer to a successor may have been a member before, and have lost the first invitation. Only the author knows.
-    let is_newcomer = !claimed_ancestors::of(tx.vault.db()?, &via.chat).await?.is_empty();
+    let is_newcomer = !claimed_ancestors::of(tx.vault.db()?, &via.chat)?.is_empty();
     for newest in newest {
-        if newest.count < MAX_COUNT
-            && missing::has_place(tx.vault.db()?, &newest.room, &message.device).await?
-        {
-            let before = missing::raise(tx.vault.db()?, &newest.room, &message.device, newest.count).await?;
+        if newest.count < MAX_COUNT && missing::has_place(tx.vault.db()?, &newest.room, &message.device)? {
+            let before = missing::raise(tx.vault.db()?, &newest.room, &message.device, newest.count)?;
             let epoch = if is_newcomer { newest.epoch.max(message.epoch) } else { newest.epoch };
-            note_gap(tx, via, message, before, &Newest { epoch, ..*newest }).await?;
+            note_gap(tx, via, message, before, &Newest { epoch, ..*newest })?;
         }
     }
     Ok(())
 }
 
 /// Stores the gap between the count that was known and one that was sent.
-async fn note_gap(
+fn note_gap(
     tx: &mut ClientTx<'_>,
     via: &RoomRow,
     message: &Unattributed,
@@ -129,8 +127,8 @@ async fn note_gap(
         Gap { device: message.device, room: sent.room, first: known.unwrap_or(0) + 1, last: sent.count };
     let own = tx.owner.device.device_id();
     if gap.first > gap.last
-        || known.is_none() && sent.epoch < missing::first_epoch(tx.vault.db()?, &sent.room, &own).await?
-        || contacts::alias_and_standing(tx.vault.db()?, &message.account).await?.1 == Relationship::Blocked
+        || known.is_none() && sent.epoch < missing::first_epoch(tx.vault.db()?, &sent.room, &own)?
+        || contacts::alias_and_standing(tx.vault.db()?, &message.account)?.1 == Relationship::Blocked
     {
         return Ok(());
     }
@@ -139,29 +137,28 @@ async fn note_gap(
         tx.vault.db()?,
         &MissingRow { gap, account: message.account, via: via.current, needs_line },
         tx.now,
-    )
-    .await?;
+    )?;
     tx.work = true;
     Ok(())
 }
 
 /// Checks whether a message is here already: from another room of its conversation, or under an earlier id.
-pub(crate) async fn is_duplicate(
+pub(crate) fn is_duplicate(
     tx: &mut ClientTx<'_>,
     message: &Unattributed,
     count: &Count,
 ) -> Result<bool, ClientError> {
     let (room, account, body_hash) = (&message.room, &message.account, &message.body_hash);
     let id = message_id(account, room, &message.content);
-    let mut is_known = message::has_id(tx.vault.db()?, account, &id).await?;
+    let mut is_known = message::has_id(tx.vault.db()?, account, &id)?;
     for earlier in count.earlier.iter().flat_map(|earlier| earlier.iter()) {
-        is_known = is_known || message::replace_id(tx.vault.db()?, account, earlier, &id).await?;
+        is_known = is_known || message::replace_id(tx.vault.db()?, account, earlier, &id)?;
         // It may still come under that id.
         let control = ControlMessage { room, account, id: earlier, sent: message.received, body_hash };
-        system_messages::note_control(tx.vault.db()?, &control, tx.now).await?;
+        system_messages::note_control(tx.vault.db()?, &control, tx.now)?;
     }
     if is_known {
-        undecrypted::close(tx.vault.db()?, body_hash).await?;
+        undecrypted::close(tx.vault.db()?, body_hash)?;
     }
     Ok(is_known)
 }

@@ -15,29 +15,25 @@ use crate::vault::rooms::room::RoomRow;
 use crate::vault::rooms::{changes, lost_states, own_commits, room};
 
 /// Marks the stored state of a room as unusable. An active room will be rejoined.
-pub(crate) async fn mark_desynced(
-    tx: &mut ClientTx<'_>,
-    room: &mut RoomRow,
-    why: &str,
-) -> Result<(), ClientError> {
+pub(crate) fn mark_desynced(tx: &mut ClientTx<'_>, room: &mut RoomRow, why: &str) -> Result<(), ClientError> {
     match room.state {
         RoomState::Active => {}
         // Nobody else is in a room that is being created, so there is nothing to rejoin.
-        RoomState::Founding => return mark_broken(tx, room, why).await,
+        RoomState::Founding => return mark_broken(tx, room, why),
         // This device can no longer sign a leave claim.
         RoomState::Left => {
             let reason = room.reason.clone().unwrap_or_else(|| why.to_owned());
-            return closed::close(tx, room, RoomState::Left, &reason).await;
+            return closed::close(tx, room, RoomState::Left, &reason);
         }
         RoomState::Waiting | RoomState::Broken | RoomState::Removed => return Ok(()),
     }
     let id = room.room;
     let now = tx.now;
-    changes::requeue(tx.vault.db()?, &id, now, false).await?;
-    own_commits::remove(tx.vault.db()?, &id).await?;
-    lost_states::begin(tx.vault.db()?, &id, true, Millis::default()).await?;
+    changes::requeue(tx.vault.db()?, &id, now, false)?;
+    own_commits::remove(tx.vault.db()?, &id)?;
+    lost_states::begin(tx.vault.db()?, &id, true, Millis::default())?;
     let reason = format!("{why}. This device will rejoin the room automatically");
-    room::set_state(tx.vault.db()?, &id, RoomState::Broken, Some(&reason)).await?;
+    room::set_state(tx.vault.db()?, &id, RoomState::Broken, Some(&reason))?;
     room.state = RoomState::Broken;
     tx.work = true;
     if room.kind != RoomKind::Own && room.is_current() {
@@ -53,8 +49,8 @@ pub(crate) async fn report_desynced(
     why: &str,
 ) -> Result<Vec<Event>, ClientError> {
     let mut tx = ClientTx::begin(context).await?;
-    if let Some(mut room) = room::by_id(tx.vault.db()?, id).await? {
-        mark_desynced(&mut tx, &mut room, why).await?;
+    if let Some(mut room) = room::by_id(tx.vault.db()?, id)? {
+        mark_desynced(&mut tx, &mut room, why)?;
     }
     let (events, _) = tx.commit().await?;
     context.signals.want_work();
@@ -77,32 +73,28 @@ pub(crate) async fn check_readable(
 
 /// Checks whether the stored MLS state of a room can be read. If not, an active room will be
 /// rejoined.
-pub(crate) async fn check(tx: &mut ClientTx<'_>, id: &RoomId) -> Result<bool, ClientError> {
+pub(crate) fn check(tx: &mut ClientTx<'_>, id: &RoomId) -> Result<bool, ClientError> {
     let why = match tx.vault.room(id) {
         Ok(_) => return Ok(true),
         Err(error) => error.to_string(),
     };
-    if let Some(mut room) = room::by_id(tx.vault.db()?, id).await? {
-        mark_desynced(tx, &mut room, &why).await?;
+    if let Some(mut room) = room::by_id(tx.vault.db()?, id)? {
+        mark_desynced(tx, &mut room, &why)?;
     }
     Ok(false)
 }
 
 /// Marks a room as permanently unusable on this device.
-pub(crate) async fn mark_broken(
-    tx: &mut ClientTx<'_>,
-    room: &mut RoomRow,
-    why: &str,
-) -> Result<(), ClientError> {
-    lost_states::remove(tx.vault.db()?, &room.room).await?;
-    own_commits::remove(tx.vault.db()?, &room.room).await?;
+pub(crate) fn mark_broken(tx: &mut ClientTx<'_>, room: &mut RoomRow, why: &str) -> Result<(), ClientError> {
+    lost_states::remove(tx.vault.db()?, &room.room)?;
+    own_commits::remove(tx.vault.db()?, &room.room)?;
     if room.peer.is_some() {
         // Waiting messages go to the next direct room with this peer.
-        room::set_state(tx.vault.db()?, &room.room, RoomState::Broken, Some(why)).await?;
+        room::set_state(tx.vault.db()?, &room.room, RoomState::Broken, Some(why))?;
         room.state = RoomState::Broken;
         tx.work = true;
     } else {
-        closed::close(tx, room, RoomState::Broken, why).await?;
+        closed::close(tx, room, RoomState::Broken, why)?;
     }
     if room.kind != RoomKind::Own && room.is_current() {
         tx.notice("room-broken", why.to_owned(), Some(room.room));
@@ -112,16 +104,12 @@ pub(crate) async fn mark_broken(
 
 /// Checks whether a desynchronised or closed room ignores an item. A desynchronised room still
 /// needs the decision for the commit by which this device rejoins.
-pub(crate) async fn ignores(
-    tx: &mut ClientTx<'_>,
-    room: &RoomRow,
-    item: &Delivery,
-) -> Result<bool, ClientError> {
+pub(crate) fn ignores(tx: &mut ClientTx<'_>, room: &RoomRow, item: &Delivery) -> Result<bool, ClientError> {
     let Delivery::Decided(delivery) = item else { return Ok(false) };
     match room.state {
         RoomState::Removed => Ok(true),
         RoomState::Broken => {
-            let own = own_commits::of_room(tx.vault.db()?, &room.room).await?;
+            let own = own_commits::of_room(tx.vault.db()?, &room.room)?;
             let decided = delivery.decided.decision.peek().ok();
             Ok(own.zip(decided).is_none_or(|(own, decided)| own.hash != decided.commit))
         }

@@ -47,10 +47,10 @@ pub(crate) async fn probe(context: &Context, room: &RoomId) -> Result<HubState, 
 }
 
 /// Checks whether no member at the hub has entered a room, which otherwise works for this device.
-pub(crate) async fn is_deserted(tx: &mut ClientTx<'_>, room: &RoomRow) -> Result<bool, ClientError> {
+pub(crate) fn is_deserted(tx: &mut ClientTx<'_>, room: &RoomRow) -> Result<bool, ClientError> {
     if room.hub == tx.owner.alias.domain
         || !room.is_current()
-        || !roster_checks::is_intact(tx.vault.db()?, room).await?
+        || !roster_checks::is_intact(tx.vault.db()?, room)?
     {
         return Ok(false);
     }
@@ -58,7 +58,7 @@ pub(crate) async fn is_deserted(tx: &mut ClientTx<'_>, room: &RoomRow) -> Result
     let mut leaves = state.members();
     leaves.retain(|leaf| leaf.member.home == room.hub && state.has_acted(leaf.member.leaf));
     for leaf in leaves {
-        if memberships::belongs(tx.vault.db()?, room, &leaf.member.account).await? {
+        if memberships::belongs(tx.vault.db()?, room, &leaf.member.account)? {
             return Ok(false);
         }
     }
@@ -66,9 +66,9 @@ pub(crate) async fn is_deserted(tx: &mut ClientTx<'_>, room: &RoomRow) -> Result
 }
 
 /// Plans a successor after a sign that the hub has lost a room, if no member at the hub can found one.
-pub(crate) async fn plan_successor(tx: &mut ClientTx<'_>, room: &RoomRow) -> Result<(), ClientError> {
-    if is_deserted(tx, room).await? {
-        moved_members::plan_move(tx, &room.room).await?;
+pub(crate) fn plan_successor(tx: &mut ClientTx<'_>, room: &RoomRow) -> Result<(), ClientError> {
+    if is_deserted(tx, room)? {
+        moved_members::plan_move(tx, &room.room)?;
     }
     Ok(())
 }

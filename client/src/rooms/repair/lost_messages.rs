@@ -47,78 +47,73 @@ const MAX_REDIRECTS: u64 = 64;
 const DAY_MS: u64 = 24 * 60 * 60 * 1_000;
 
 /// Compares counts with the others in a room, because messages may have been lost in both directions.
-pub(crate) async fn compare(tx: &mut ClientTx<'_>, room: &RoomId) -> Result<(), ClientError> {
-    sent_counts::want_marker(tx.vault.db()?, room, Marker::IfCounted).await?;
-    missing::ask_again(tx.vault.db()?, room, None).await?;
+pub(crate) fn compare(tx: &mut ClientTx<'_>, room: &RoomId) -> Result<(), ClientError> {
+    sent_counts::want_marker(tx.vault.db()?, room, Marker::IfCounted)?;
+    missing::ask_again(tx.vault.db()?, room, None)?;
     // A receipt is only for those who were in the room when it was written.
-    slot_state::want(tx.vault.db()?, room, SlotKind::Receipts).await?;
-    slot_state::repeat(tx.vault.db()?, room, SlotKind::Receipts).await?;
+    slot_state::want(tx.vault.db()?, room, SlotKind::Receipts)?;
+    slot_state::repeat(tx.vault.db()?, room, SlotKind::Receipts)?;
     tx.work = true;
     Ok(())
 }
 
 /// Handles the news that a relay was restored from an older copy.
-pub(crate) async fn after_restore(tx: &mut ClientTx<'_>, relay: &Domain) -> Result<(), ClientError> {
-    for room in room::with_relay(tx.vault.db()?, relay).await? {
+pub(crate) fn after_restore(tx: &mut ClientTx<'_>, relay: &Domain) -> Result<(), ClientError> {
+    for room in room::with_relay(tx.vault.db()?, relay)? {
         match room.peer {
             // The invitation may be among what was lost.
-            Some(peer) if members::is_silent_at(tx.vault.db()?, &room.room, &peer, relay).await? => {
+            Some(peer) if members::is_silent_at(tx.vault.db()?, &room.room, &peer, relay)? => {
                 // If it has arrived, other devices may go on writing here. So the room is still read.
-                room::set_state(tx.vault.db()?, &room.room, RoomState::Active, Some(RoomSummary::REPLACED))
-                    .await?;
-                displaced_chats::put(tx.vault.db()?, &DisplacedChat::direct(room.room)).await?;
+                room::set_state(tx.vault.db()?, &room.room, RoomState::Active, Some(RoomSummary::REPLACED))?;
+                displaced_chats::put(tx.vault.db()?, &DisplacedChat::direct(room.room))?;
                 tx.work = true;
             }
             _ => {
                 // If the relay has lost the room, its answer to a message from the hub says so.
-                let silent = silent_members(tx, &room, relay).await?;
+                let silent = silent_members(tx, &room, relay)?;
                 let probes = room.first_epoch.0 == 0
                     || !silent.is_empty()
                         && room.hub == tx.owner.alias.domain
                         && room.kind == RoomKind::Group;
                 let marker = if probes { Marker::Always } else { Marker::IfCounted };
-                sent_counts::want_marker(tx.vault.db()?, &room.room, marker).await?;
-                if !silent.is_empty() && lost_hub::is_deserted(tx, &room).await? {
-                    invite_again(tx, &room, silent).await?;
+                sent_counts::want_marker(tx.vault.db()?, &room.room, marker)?;
+                if !silent.is_empty() && lost_hub::is_deserted(tx, &room)? {
+                    invite_again(tx, &room, silent)?;
                 }
-                compare(tx, &room.room).await?;
+                compare(tx, &room.room)?;
             }
         }
     }
     if *relay == tx.owner.alias.domain {
         let now = tx.now;
-        roster_checks::suspect(tx.vault.db()?, None, now).await?;
-        wanted_chains::want_members(tx.vault.db()?, &tx.owner.account.id()).await?;
-        requests::set_restored(tx.vault.db()?).await?;
-        tx.compare_rooms_soon().await?;
-        invite_links::list_again(tx.vault.db()?, None).await?;
-        records::mark_all_unsynced(tx.vault.db()?).await?;
+        roster_checks::suspect(tx.vault.db()?, None, now)?;
+        wanted_chains::want_members(tx.vault.db()?, &tx.owner.account.id())?;
+        requests::set_restored(tx.vault.db()?)?;
+        tx.compare_rooms_soon()?;
+        invite_links::list_again(tx.vault.db()?, None)?;
+        records::mark_all_unsynced(tx.vault.db()?)?;
     }
     Ok(())
 }
 
 /// Returns the members of a group at another relay.
-async fn members_at(
-    tx: &mut ClientTx<'_>,
-    room: &RoomRow,
-    relay: &Domain,
-) -> Result<Vec<AccountId>, ClientError> {
+fn members_at(tx: &mut ClientTx<'_>, room: &RoomRow, relay: &Domain) -> Result<Vec<AccountId>, ClientError> {
     if !room.is_group() || room.state != RoomState::Active || *relay == tx.owner.alias.domain {
         return Ok(Vec::new());
     }
-    let all = members::list(tx.vault.db()?, &room.room).await?.into_iter().map(|member| member.row);
+    let all = members::list(tx.vault.db()?, &room.room)?.into_iter().map(|member| member.row);
     Ok(all.filter(|member| member.home == *relay).map(|member| member.account).collect())
 }
 
 /// Returns the members at another relay if none of them has given a sign in a room. Somebody who has joined it notices its loss.
-async fn silent_members(
+fn silent_members(
     tx: &mut ClientTx<'_>,
     room: &RoomRow,
     relay: &Domain,
 ) -> Result<Vec<AccountId>, ClientError> {
-    let silent = members_at(tx, room, relay).await?;
+    let silent = members_at(tx, room, relay)?;
     for account in &silent {
-        if members::has_written(tx.vault.db()?, &room.room, account).await? {
+        if members::has_written(tx.vault.db()?, &room.room, account)? {
             return Ok(Vec::new());
         }
     }
@@ -130,113 +125,108 @@ async fn silent_members(
 }
 
 /// Handles a relay's notice that a message was not delivered.
-pub(crate) async fn take_notice(tx: &mut ClientTx<'_>, notice: &NoticeDelivery) -> Result<(), ClientError> {
+pub(crate) fn take_notice(tx: &mut ClientTx<'_>, notice: &NoticeDelivery) -> Result<(), ClientError> {
     if notice.failure == Failure::Lost
-        && let Some(room) = room::by_id(tx.vault.db()?, &notice.room).await?
+        && let Some(room) = room::by_id(tx.vault.db()?, &notice.room)?
     {
         if room.peer.is_some() {
-            replace_direct(tx, &room).await?;
+            replace_direct(tx, &room)?;
         } else if room.is_group() && room.is_current() {
-            let forgotten = members_at(tx, &room, &notice.relay).await?;
-            invite_again(tx, &room, forgotten).await?;
+            let forgotten = members_at(tx, &room, &notice.relay)?;
+            invite_again(tx, &room, forgotten)?;
             if notice.relay == room.hub {
-                lost_hub::plan_successor(tx, &room).await?;
+                lost_hub::plan_successor(tx, &room)?;
             }
         }
     }
-    undelivered::take_notice(tx, notice).await
+    undelivered::take_notice(tx, notice)
 }
 
 /// Invites the members again whose relay has lost a group. Those who have joined it ask for that themselves.
-async fn invite_again(
-    tx: &mut ClientTx<'_>,
-    room: &RoomRow,
-    accounts: Vec<AccountId>,
-) -> Result<(), ClientError> {
+fn invite_again(tx: &mut ClientTx<'_>, room: &RoomRow, accounts: Vec<AccountId>) -> Result<(), ClientError> {
     for account in accounts {
         let db = tx.vault.db()?;
-        let mover = Mover { is_forgotten: true, ..movers::find(db, &room.room, &account).await? };
-        movers::put(db, &room.room, &account, &mover).await?;
-        devices::reconcile(tx, &room.room, &account, Urgency::Soon).await?;
+        let mover = Mover { is_forgotten: true, ..movers::find(db, &room.room, &account)? };
+        movers::put(db, &room.room, &account, &mover)?;
+        devices::reconcile(tx, &room.room, &account, Urgency::Soon)?;
     }
     Ok(())
 }
 
 /// Continues a direct chat in a new room, because the other person may not have this one.
-pub(crate) async fn replace_direct(tx: &mut ClientTx<'_>, room: &RoomRow) -> Result<(), ClientError> {
+pub(crate) fn replace_direct(tx: &mut ClientTx<'_>, room: &RoomRow) -> Result<(), ClientError> {
     let since = Millis(tx.now.0.saturating_sub(DAY_MS));
     if room.state == RoomState::Active
-        && room::count_since(tx.vault.db()?, &room.room, since).await? < MAX_ROOMS_PER_DAY
+        && room::count_since(tx.vault.db()?, &room.room, since)? < MAX_ROOMS_PER_DAY
     {
-        closed::retire_direct(tx, &room.room).await?;
-        displaced_chats::put(tx.vault.db()?, &DisplacedChat::direct(room.room)).await?;
+        closed::retire_direct(tx, &room.room)?;
+        displaced_chats::put(tx.vault.db()?, &DisplacedChat::direct(room.room))?;
     }
     Ok(())
 }
 
 /// Handles a message that this device will never read, because it has given up that direct room. Another device of the account may have
 /// kept the room alive. The author continues in the room in which they hear from this account, and the markers reveal the loss.
-pub(crate) async fn redirect(tx: &mut ClientTx<'_>, room: &RoomRow) -> Result<(), ClientError> {
+pub(crate) fn redirect(tx: &mut ClientTx<'_>, room: &RoomRow) -> Result<(), ClientError> {
     let (db, Some(peer)) = (tx.vault.db()?, &room.peer) else { return Ok(()) };
     if room.state == RoomState::Broken
-        && deferred::load(db, &room.room).await?.items < MAX_REDIRECTS
-        && let Some(other) = room::direct(db, peer).await?.filter(|other| other.room != room.room)
+        && deferred::load(db, &room.room)?.items < MAX_REDIRECTS
+        && let Some(other) = room::direct(db, peer)?.filter(|other| other.room != room.room)
     {
-        sent_counts::want_marker(db, &other.room, Marker::Asking).await?;
+        sent_counts::want_marker(db, &other.room, Marker::Asking)?;
         tx.work = true;
     }
     Ok(())
 }
 
 /// Queues the wanted markers, and the requests that are due.
-pub(crate) async fn send_due(tx: &mut ClientTx<'_>) -> Result<(), ClientError> {
-    for (room, kind) in sent_counts::wanted_markers(tx.vault.db()?).await? {
-        sent_counts::remove_marker(tx.vault.db()?, &room).await?;
-        let Some(row) = room::by_id(tx.vault.db()?, &room).await? else { continue };
+pub(crate) fn send_due(tx: &mut ClientTx<'_>) -> Result<(), ClientError> {
+    for (room, kind) in sent_counts::wanted_markers(tx.vault.db()?)? {
+        sent_counts::remove_marker(tx.vault.db()?, &room)?;
+        let Some(row) = room::by_id(tx.vault.db()?, &room)? else { continue };
         if row.is_current() && row.is_group() {
-            membership::statements::announce(tx, &row).await?;
+            membership::statements::announce(tx, &row)?;
         }
         if row.is_current() {
-            repeat_settings(tx, &row).await?;
+            repeat_settings(tx, &row)?;
         }
 
-        let newest = sent_counts::newest_of_conversation(tx.vault.db()?, &room, tx.now).await?;
+        let newest = sent_counts::newest_of_conversation(tx.vault.db()?, &room, tx.now)?;
         if kind != Marker::IfCounted || !newest.is_empty() {
             let (newest, wants_markers) = (List::new(newest).ok(), (kind == Marker::Asking).then_some(true));
-            tx.tell(&room, &Unread { newest, wants_markers, ..Unread::default() }).await?;
+            tx.tell(&room, &Unread { newest, wants_markers, ..Unread::default() })?;
         }
     }
     let mut requests: BTreeMap<RoomId, Vec<Gap>> = BTreeMap::new();
-    for (row, due) in missing::unasked(tx.vault.db()?).await? {
+    for (row, due) in missing::unasked(tx.vault.db()?)? {
         if due > tx.now {
             continue;
         }
         let notice = ChatNotice::Missing { account: row.account, count: row.gap.last - row.gap.first + 1 };
-        let line =
-            if row.needs_line { Some(room_events::put_notice(tx, &row.via, notice).await?) } else { None };
-        missing::set_asked(tx.vault.db()?, &row.gap, line).await?;
+        let line = if row.needs_line { Some(room_events::put_notice(tx, &row.via, notice)?) } else { None };
+        missing::set_asked(tx.vault.db()?, &row.gap, line)?;
         requests.entry(row.via).or_default().push(row.gap);
     }
     for (room, gaps) in requests {
         for gaps in gaps.chunks(MAX_UNREAD) {
-            tx.tell(&room, &Unread { gaps: List::new(gaps.to_vec()).ok(), ..Unread::default() }).await?;
+            tx.tell(&room, &Unread { gaps: List::new(gaps.to_vec()).ok(), ..Unread::default() })?;
         }
     }
     Ok(())
 }
 
 /// Sends the settings again that the user has changed. They have versions and no counts, so nobody would notice their loss.
-async fn repeat_settings(tx: &mut ClientTx<'_>, room: &RoomRow) -> Result<(), ClientError> {
-    for content in own_settings::in_force(tx.vault.db()?, &room.conversation()).await? {
+fn repeat_settings(tx: &mut ClientTx<'_>, room: &RoomRow) -> Result<(), ClientError> {
+    for content in own_settings::in_force(tx.vault.db()?, &room.conversation())? {
         let content = MimiContent::from_cbor(&content)
             .map_err(|fault| VaultError::Content(format!("a setting: {fault}")))?;
-        tx.queue_control(&room.room, &MimiContent { salt: rand::random(), ..content }.to_cbor()).await?;
+        tx.queue_control(&room.room, &MimiContent { salt: rand::random(), ..content }.to_cbor())?;
     }
-    team_rule::repeat(tx, room).await
+    team_rule::repeat(tx, room)
 }
 
 /// Answers a request for gaps in this device's messages.
-pub(crate) async fn answer(
+pub(crate) fn answer(
     tx: &mut ClientTx<'_>,
     room: &RoomRow,
     request: &Unattributed,
@@ -246,27 +236,26 @@ pub(crate) async fn answer(
     if !room.is_current()
         || gaps.iter().all(|gap| gap.device != own)
         || room.peer.is_some()
-            && contacts::alias_and_standing(tx.vault.db()?, &request.account).await?.1
-                == Relationship::Blocked
+            && contacts::alias_and_standing(tx.vault.db()?, &request.account)?.1 == Relationship::Blocked
     {
         return Ok(());
     }
-    let Some(key) = undecrypted::key_of(tx, request).await? else { return Ok(()) };
-    let Some(asker) = tx.account_of(&request.account).await? else { return Ok(()) };
-    let mut left = undecrypted::answers_left(tx, &device).await?;
+    let Some(key) = undecrypted::key_of(tx, request)? else { return Ok(()) };
+    let Some(asker) = tx.account_of(&request.account)? else { return Ok(()) };
+    let mut left = undecrypted::answers_left(tx, &device)?;
     for mut rest in gaps.iter().cloned() {
         if rest.device != own
             || rest.last >= counts::MAX_COUNT
-            || !room::are_one_conversation(tx.vault.db()?, &room.room, &rest.room).await?
+            || !room::are_one_conversation(tx.vault.db()?, &room.room, &rest.room)?
         {
             continue;
         }
-        let standing = sent_counts::standing(tx.vault.db()?, &rest.room, &asker, &device).await?;
+        let standing = sent_counts::standing(tx.vault.db()?, &rest.room, &asker, &device)?;
         while left > 0 && rest.first <= rest.last {
             let (gap, resent) =
-                first_answer(&rest, sent_counts::contents(tx.vault.db()?, &rest, standing, tx.now).await?);
-            let omitted = sent_counts::omitted(tx.vault.db()?, &gap, standing, tx.now).await?;
-            undelivered::after_answer(tx, room, request, standing, &omitted).await?;
+                first_answer(&rest, sent_counts::contents(tx.vault.db()?, &rest, standing, tx.now)?);
+            let omitted = sent_counts::omitted(tx.vault.db()?, &gap, standing, tx.now)?;
+            undelivered::after_answer(tx, room, request, standing, &omitted)?;
             let lost =
                 Some(omitted.iter().filter(|it| it.meant_for == MeantFor::AskingDevice).count() as u64);
             let for_earlier = omitted.iter().filter(|it| it.meant_for == MeantFor::EarlierDevice);
@@ -277,8 +266,8 @@ pub(crate) async fn answer(
                 resent.and_then(|resent| undecrypted::seal(&key, &room.room, &body, &resent.to_cbor()));
             let again = Again { device, body, sealed, gap: Some(gap), lost, lost_earlier };
             let again = MimiContent::again(rand::random(), &again);
-            let local = tx.queue_control(&room.room, &again.to_cbor()).await?;
-            sent_ciphertexts::set_resent(tx.vault.db()?, &device, &body, local, tx.now).await?;
+            let local = tx.queue_control(&room.room, &again.to_cbor())?;
+            sent_ciphertexts::set_resent(tx.vault.db()?, &device, &body, local, tx.now)?;
         }
     }
     Ok(())
@@ -310,7 +299,7 @@ fn time_of_enrolment(tx: &ClientTx<'_>) -> Option<Millis> {
 }
 
 /// Closes the gap that an answer covers. Returns the messages in it that were missing.
-pub(crate) async fn take_answer(
+pub(crate) fn take_answer(
     tx: &mut ClientTx<'_>,
     answer: &Unattributed,
     again: &Again,
@@ -328,7 +317,7 @@ pub(crate) async fn take_answer(
         let decoded = decoded.filter(|decoded| decoded.as_again().is_none() && decoded.as_unread().is_none());
         if let Some(decoded) = decoded
             && let Ok(Extras { count: Some(count), written, .. }) = decoded.extras()
-            && missing::has(tx.vault.db()?, &gap.room, &gap.device, count.number).await?
+            && missing::has(tx.vault.db()?, &gap.room, &gap.device, count.number)?
         {
             // A text for an earlier device keeps its time, so that read marks and clearings of that device apply to it.
             let is_history = decoded.mark().is_none() && !postponed::is_setting(&decoded) && written < added;
@@ -338,34 +327,36 @@ pub(crate) async fn take_answer(
         }
     }
     // An author of version 0.3.0 does not say what was meant for this device.
-    let open =
-        missing::count(tx.vault.db()?, gap, again.lost.is_none()).await?.saturating_sub(late.len() as u64);
+    let open = missing::count(tx.vault.db()?, gap, again.lost.is_none())?.saturating_sub(late.len() as u64);
     let count = again.lost.map_or(open, |lost| lost.min(open));
     if count > 0 {
-        room_events::put_notice(tx, &answer.room, ChatNotice::Unavailable { account: answer.account, count })
-            .await?;
+        room_events::put_notice(
+            tx,
+            &answer.room,
+            ChatNotice::Unavailable { account: answer.account, count },
+        )?;
     }
     // A backup or another device may have brought them.
     if let Some(last) = again.lost_earlier.filter(|_| open > count)
-        && !message::has_id(tx.vault.db()?, &answer.account, &last).await?
+        && !message::has_id(tx.vault.db()?, &answer.account, &last)?
     {
-        show_earlier_loss(tx, &answer.room).await?;
+        show_earlier_loss(tx, &answer.room)?;
     }
-    missing::close(tx.vault.db()?, gap).await?;
-    slot_state::want(tx.vault.db()?, &answer.room, SlotKind::Receipts).await?;
+    missing::close(tx.vault.db()?, gap)?;
+    slot_state::want(tx.vault.db()?, &answer.room, SlotKind::Receipts)?;
     Ok(late)
 }
 
 /// Says that messages for an earlier device are lost. A chat gets one line for all authors, because after a recovery without a backup
 /// that is true of nearly all of them.
-async fn show_earlier_loss(tx: &mut ClientTx<'_>, id: &RoomId) -> Result<(), ClientError> {
+fn show_earlier_loss(tx: &mut ClientTx<'_>, id: &RoomId) -> Result<(), ClientError> {
     let (notice, added) = (ChatNotice::EarlierMessagesLost, time_of_enrolment(tx).unwrap_or_default());
     let since = tx.local_time(added);
-    if let Some(room) = room::by_id(tx.vault.db()?, id).await?
+    if let Some(room) = room::by_id(tx.vault.db()?, id)?
         && room.kind != RoomKind::Own
-        && !system_messages::has_notice(tx.vault.db()?, &room.chat, &notice, since).await?
+        && !system_messages::has_notice(tx.vault.db()?, &room.chat, &notice, since)?
     {
-        room_events::put_notice(tx, id, notice).await?;
+        room_events::put_notice(tx, id, notice)?;
     }
     Ok(())
 }

@@ -111,14 +111,14 @@ pub(crate) async fn advance(context: &Context, pending: &PendingRejoin) -> Resul
 async fn postpone(context: &Context, pending: &PendingRejoin) -> Result<(), ClientError> {
     let due = clock::now().after(retry_delay(pending.attempts, rand::random()));
     let mut tx = context.vault.begin().await?;
-    lost_states::put_off(tx.db()?, &pending.room, due).await?;
+    lost_states::put_off(tx.db()?, &pending.room, due)?;
     Ok(tx.commit().await?)
 }
 
 /// Lets the sync find out whether the relay has lost commits of a group.
 async fn suspect_loss(context: &Context, id: &RoomId) -> Result<(), ClientError> {
     let mut tx = context.vault.begin().await?;
-    roster_checks::suspect(tx.db()?, Some(id), clock::now()).await?;
+    roster_checks::suspect(tx.db()?, Some(id), clock::now())?;
     tx.commit().await?;
     context.signals.want_work();
     Ok(())
@@ -135,7 +135,7 @@ async fn rejoin(
     progress: &mut Progress,
 ) -> Result<(), RejoinError> {
     let id = &pending.room;
-    let Some(room) = room::by_id(context.vault.read().await?.db()?, id).await? else {
+    let Some(room) = room::by_id(context.vault.read().await?.db()?, id)? else {
         return forget(context, id).await;
     };
     if room.is_over() {
@@ -159,7 +159,7 @@ async fn rejoin(
 
 async fn forget(context: &Context, id: &RoomId) -> Result<(), RejoinError> {
     let mut tx = context.vault.begin().await?;
-    lost_states::remove(tx.db()?, id).await?;
+    lost_states::remove(tx.db()?, id)?;
     Ok(tx.commit().await?)
 }
 
@@ -167,15 +167,15 @@ async fn forget(context: &Context, id: &RoomId) -> Result<(), RejoinError> {
 /// relay does not know, another attempt follows.
 async fn finish_catch_up(context: &Context, id: &RoomId) -> Result<(), RejoinError> {
     let mut tx = ClientTx::begin(context).await?;
-    let room = room::by_id(tx.vault.db()?, id).await?.filter(|room| room.state == RoomState::Active);
+    let room = room::by_id(tx.vault.db()?, id)?.filter(|room| room.state == RoomState::Active);
     let cut_off = match &room {
-        Some(room) => decrypt::is_cut_off(&mut tx, room).await?,
+        Some(room) => decrypt::is_cut_off(&mut tx, room)?,
         None => false,
     };
     if !cut_off {
-        lost_states::remove(tx.vault.db()?, id).await?;
+        lost_states::remove(tx.vault.db()?, id)?;
     }
-    room::set_current(tx.vault.db()?, id).await?;
+    room::set_current(tx.vault.db()?, id)?;
     tx.commit().await?;
     context.signals.connection.notify_one();
     if cut_off {
@@ -187,7 +187,7 @@ async fn finish_catch_up(context: &Context, id: &RoomId) -> Result<(), RejoinErr
 
 /// Returns the number of "not a member" answers that are ignored.
 async fn max_not_member_answers(context: &Context, id: &RoomId) -> Result<u64, ClientError> {
-    let room = room::by_id(context.vault.read().await?.db()?, id).await?;
+    let room = room::by_id(context.vault.read().await?.db()?, id)?;
     Ok(if room.is_some_and(|room| room.kind == RoomKind::Direct) {
         MAX_NOT_MEMBER_ANSWERS_DIRECT
     } else {
@@ -203,34 +203,34 @@ async fn give_up(
     progress: &mut Progress,
 ) -> Result<(), ClientError> {
     let mut tx = ClientTx::begin(context).await?;
-    lost_states::remove(tx.vault.db()?, id).await?;
-    if let Some(mut room) = room::by_id(tx.vault.db()?, id).await? {
+    lost_states::remove(tx.vault.db()?, id)?;
+    if let Some(mut room) = room::by_id(tx.vault.db()?, id)? {
         match why {
             // The device is still on the roster, so it can ask for a new leaf.
             RejoinError::Impossible(_) if room.is_group() => {
                 let now = tx.now;
-                room::set_awaited(tx.vault.db()?, id, now).await?;
+                room::set_awaited(tx.vault.db()?, id, now)?;
                 let detail = "this device has lost its keys to a group, and asks the members to let it in again. If they or your relay \
                               have an older version, ask an admin to remove you and to add you again";
                 tx.notice("room-lost", detail.to_owned(), Some(*id));
-                tx.compare_rooms_soon().await?;
+                tx.compare_rooms_soon()?;
             }
-            RejoinError::Impossible(why) => desync::mark_broken(&mut tx, &mut room, &why).await?,
+            RejoinError::Impossible(why) => desync::mark_broken(&mut tx, &mut room, &why)?,
             // Nobody is removed from a direct room, so the relay has lost it for good. Waiting
             // messages go to a new one.
             RejoinError::NotMember if room.kind == RoomKind::Direct => {
                 let why = "the relay no longer knows the room; a new one is created";
-                desync::mark_broken(&mut tx, &mut room, why).await?;
+                desync::mark_broken(&mut tx, &mut room, why)?;
             }
             _ => {
                 let why = "this device is no longer in the room";
-                closed::close(&mut tx, &mut room, RoomState::Removed, why).await?;
+                closed::close(&mut tx, &mut room, RoomState::Removed, why)?;
             }
         }
         if room.kind == RoomKind::Direct {
-            displaced_chats::put(tx.vault.db()?, &DisplacedChat::direct(*id)).await?;
+            displaced_chats::put(tx.vault.db()?, &DisplacedChat::direct(*id))?;
         }
-        room_events::emit_room_changed(&mut tx, &room).await?;
+        room_events::emit_room_changed(&mut tx, &room)?;
     }
     let (events, _) = tx.commit().await?;
     context.signals.want_work();
@@ -241,7 +241,7 @@ async fn give_up(
 /// Merges the commits that this device missed. Returns `false` if the relay no longer has them.
 async fn catch_up(context: &Context, id: &RoomId, progress: &mut Progress) -> Result<bool, RejoinError> {
     for _ in 0..MAX_ANSWERS {
-        let Some(room) = room::by_id(context.vault.read().await?.db()?, id).await? else { return Ok(true) };
+        let Some(room) = room::by_id(context.vault.read().await?.db()?, id)? else { return Ok(true) };
         if room.state != RoomState::Active {
             return Ok(room.is_over());
         }
@@ -266,7 +266,7 @@ async fn catch_up(context: &Context, id: &RoomId, progress: &mut Progress) -> Re
             verification::relay_for(context, &room.hub, decided).await?;
         }
         apply_decisions(context, id, decisions, progress).await?;
-        let now = room::by_id(context.vault.read().await?.db()?, id).await?;
+        let now = room::by_id(context.vault.read().await?.db()?, id)?;
         if now.is_some_and(|now| now.state == RoomState::Active && now.epoch <= room.epoch) {
             let why = "the commits from the relay do not lead to a later epoch".to_owned();
             return Err(ClientError::Room { doing: DOING.to_owned(), why }.into());
@@ -283,28 +283,28 @@ async fn apply_decisions(
     progress: &mut Progress,
 ) -> Result<(), ClientError> {
     let mut tx = ClientTx::begin(context).await?;
-    if let Some(mut room) = room::by_id(tx.vault.db()?, id).await? {
+    if let Some(mut room) = room::by_id(tx.vault.db()?, id)? {
         for decided in decisions.decided.into_vec() {
             let delivery = DecidedDelivery { room: *id, decided, relays: List::default() };
             let taken = match room.state {
-                RoomState::Active => decisions::take(&mut tx, &mut room, &delivery).await,
+                RoomState::Active => decisions::take(&mut tx, &mut room, &delivery),
                 _ => break,
             };
             match taken {
                 // A later commit may remove this device, or end the epoch of a waiting message.
                 Ok(ItemOutcome::Done) if room.state == RoomState::Active => {
-                    decrypt::drain(&mut tx, &mut room).await?
+                    decrypt::drain(&mut tx, &mut room)?
                 }
                 Ok(ItemOutcome::Done) => {}
                 Ok(ItemOutcome::Later) => break,
                 Err(ClientError::Room { doing, why }) => {
-                    desync::mark_desynced(&mut tx, &mut room, &format!("could not {doing}: {why}")).await?;
+                    desync::mark_desynced(&mut tx, &mut room, &format!("could not {doing}: {why}"))?;
                 }
                 Err(error) => return Err(error),
             }
         }
         if room.state == RoomState::Active {
-            decrypt::drain(&mut tx, &mut room).await?;
+            decrypt::drain(&mut tx, &mut room)?;
         }
     }
     let (events, work) = tx.commit().await?;
@@ -325,7 +325,7 @@ async fn commit_external(
 ) -> Result<bool, RejoinError> {
     let id = &room.room;
     // A commit that was made before a crash may have been decided.
-    let waiting = own_commits::of_room(context.vault.read().await?.db()?, id).await?;
+    let waiting = own_commits::of_room(context.vault.read().await?.db()?, id)?;
     let commit = match waiting {
         Some(commit) => commit,
         None => make_commit(context, id, &fetch_entrance(context, room).await?).await?,
@@ -339,7 +339,7 @@ async fn commit_external(
         CommitOutcome::Refused(error) => Some(error),
     };
     let mut tx = context.vault.begin().await?;
-    own_commits::remove(tx.db()?, id).await?;
+    own_commits::remove(tx.db()?, id)?;
     tx.commit().await?;
     refused.map_or(Ok(false), |error| Err(error.into()))
 }
@@ -365,8 +365,8 @@ async fn fetch_entrance(context: &Context, room: &RoomRow) -> Result<Entrance, R
 /// Makes the external commit.
 async fn make_commit(context: &Context, id: &RoomId, entrance: &Entrance) -> Result<OwnCommit, RejoinError> {
     let mut tx = context.vault.begin().await?;
-    let row = room::by_id(tx.db()?, id).await?.ok_or(RejoinError::NotMember)?;
-    let known = contexts::at(tx.db()?, id, row.epoch).await?;
+    let row = room::by_id(tx.db()?, id)?.ok_or(RejoinError::NotMember)?;
+    let known = contexts::at(tx.db()?, id, row.epoch)?;
     let (owner, now) = (&context.owner, clock::now());
     let tree = entrance.tree.as_ref().map(|tree| &tree[..]);
     let made = Room::rejoin(tx.keys(), &leaf_identity(owner), &entrance.group_info, tree, now);
@@ -388,8 +388,8 @@ async fn make_commit(context: &Context, id: &RoomId, entrance: &Entrance) -> Res
         return Err(context.relay.wrong(DOING, why).into());
     }
     tx.put_room(state);
-    room::set_epoch(tx.db()?, id, proposed.epoch, row.manifest).await?;
-    let commit = own_commit::store(&mut tx, owner, id, proposed, &[]).await?;
+    room::set_epoch(tx.db()?, id, proposed.epoch, row.manifest)?;
+    let commit = own_commit::store(&mut tx, owner, id, proposed, &[])?;
     tx.commit().await?;
     Ok(commit)
 }

@@ -10,11 +10,11 @@ use posthouse_spec::cbor::{Cbor as _, List, Octets};
 use posthouse_spec::content::{Again, MimiContent, Unread};
 use posthouse_spec::limits::MAX_UNREAD;
 use posthouse_spec::{BlobName, BodyHash, DeviceId, Millis, RoomId, SealKey};
+use rusqlite::Connection;
 
 use crate::error::{ClientError, VaultError};
 use crate::rooms::client_tx::ClientTx;
 use crate::rooms::members::devices;
-use crate::vault::db::sql::SqliteConnection;
 use crate::vault::delivery::sent_ciphertexts;
 use crate::vault::files::uploads;
 use crate::vault::messages::unattributed::Unattributed;
@@ -38,26 +38,23 @@ const OTHERS_WAIT_MS: std::ops::Range<u64> = 10_000..40_000;
 const DAY_MS: u64 = 24 * 60 * 60 * 1_000;
 
 /// Requests the messages of a room that could not be decrypted.
-pub(crate) async fn ask(tx: &mut ClientTx<'_>, room: &RoomId) -> Result<(), ClientError> {
+pub(crate) fn ask(tx: &mut ClientTx<'_>, room: &RoomId) -> Result<(), ClientError> {
     let now = tx.now;
     for _ in 0..MAX_QUESTIONS {
-        let bodies = undecrypted::ask(tx.vault.db()?, room, MAX_UNREAD, now).await?;
+        let bodies = undecrypted::ask(tx.vault.db()?, room, MAX_UNREAD, now)?;
         let Ok(bodies) = List::new(bodies) else { return Ok(()) };
         if bodies.is_empty() {
             return Ok(());
         }
-        tx.tell(room, &Unread { bodies, ..Unread::default() }).await?;
+        tx.tell(room, &Unread { bodies, ..Unread::default() })?;
     }
     Ok(())
 }
 
 /// Returns the rooms with messages to request, each with the earliest time at which this is
 /// allowed.
-pub(crate) async fn waiting(
-    db: &mut SqliteConnection,
-    now: Millis,
-) -> Result<Vec<(RoomId, Millis)>, VaultError> {
-    let unasked = undecrypted::unasked(db, Millis(now.0.saturating_sub(MINUTE_MS)), now).await?;
+pub(crate) fn waiting(db: &Connection, now: Millis) -> Result<Vec<(RoomId, Millis)>, VaultError> {
+    let unasked = undecrypted::unasked(db, Millis(now.0.saturating_sub(MINUTE_MS)), now)?;
     let due = |unasked: Unasked| {
         let full = unasked.first.filter(|_| unasked.asked >= MAX_ASKED);
         (unasked.room, full.map_or(Millis::default(), |first| first.after(MINUTE_MS)))
@@ -66,53 +63,49 @@ pub(crate) async fn waiting(
 }
 
 /// Asks the others in a room to upload a file again that no relay has any more.
-pub(crate) async fn ask_for_file(
-    tx: &mut ClientTx<'_>,
-    room: &RoomId,
-    blob: BlobName,
-) -> Result<(), ClientError> {
+pub(crate) fn ask_for_file(tx: &mut ClientTx<'_>, room: &RoomId, blob: BlobName) -> Result<(), ClientError> {
     let files = List::new(vec![blob]).ok();
-    tx.tell(room, &Unread { files, ..Unread::default() }).await
+    tx.tell(room, &Unread { files, ..Unread::default() })
 }
 
 /// Answers a request for undecryptable messages, or for files.
-pub(crate) async fn answer(
+pub(crate) fn answer(
     tx: &mut ClientTx<'_>,
     message: &Unattributed,
     unread: &Unread,
 ) -> Result<(), ClientError> {
     let later = tx.now.after(rand::random_range(OTHERS_WAIT_MS));
     for blob in unread.files.iter().flat_map(|files| files.iter()) {
-        uploads::request(tx.vault.db()?, &message.room, blob, tx.now, later).await?;
+        uploads::request(tx.vault.db()?, &message.room, blob, tx.now, later)?;
         tx.files = true;
     }
-    if unread.bodies.is_empty() { Ok(()) } else { resend(tx, message, unread).await }
+    if unread.bodies.is_empty() { Ok(()) } else { resend(tx, message, unread) }
 }
 
 /// Returns the number of answers that a device may still get today.
-pub(crate) async fn answers_left(tx: &mut ClientTx<'_>, device: &DeviceId) -> Result<u64, ClientError> {
+pub(crate) fn answers_left(tx: &mut ClientTx<'_>, device: &DeviceId) -> Result<u64, ClientError> {
     let since = Millis(tx.now.0.saturating_sub(DAY_MS));
-    let (to_device, to_all) = sent_ciphertexts::resent_since(tx.vault.db()?, device, since).await?;
+    let (to_device, to_all) = sent_ciphertexts::resent_since(tx.vault.db()?, device, since)?;
     Ok(MAX_RESENT.saturating_sub(to_device).min(MAX_RESENT_TO_ALL.saturating_sub(to_all)))
 }
 
 /// Resends messages of this device to one that could not decrypt them.
-async fn resend(tx: &mut ClientTx<'_>, message: &Unattributed, unread: &Unread) -> Result<(), ClientError> {
+fn resend(tx: &mut ClientTx<'_>, message: &Unattributed, unread: &Unread) -> Result<(), ClientError> {
     let (device, room, now) = (message.device, message.room, tx.now);
-    let Some(key) = key_of(tx, message).await? else { return Ok(()) };
-    if !members::has_devices(tx.vault.db()?, &room).await? {
+    let Some(key) = key_of(tx, message)? else { return Ok(()) };
+    if !members::has_devices(tx.vault.db()?, &room)? {
         let (state, _) = tx.vault.room(&room)?;
         let (epoch, members) = (state.epoch(), state.members());
         let devices: Vec<DeviceId> = members.iter().map(|leaf| leaf.member.device).collect();
-        members::set_devices(tx.vault.db()?, &room, epoch, &devices).await?;
+        members::set_devices(tx.vault.db()?, &room, epoch, &devices)?;
     }
-    let Some(since) = members::device_since(tx.vault.db()?, &room, &device).await? else { return Ok(()) };
-    let mut left = answers_left(tx, &device).await?;
+    let Some(since) = members::device_since(tx.vault.db()?, &room, &device)? else { return Ok(()) };
+    let mut left = answers_left(tx, &device)?;
     for body in unread.bodies.iter() {
-        let Some(sealed) = sent_ciphertexts::find(tx.vault.db()?, body).await? else { continue };
+        let Some(sealed) = sent_ciphertexts::find(tx.vault.db()?, body)? else { continue };
         // A device may not read messages from before it joined.
         let theirs = sealed.room == room && sealed.epoch >= since;
-        if !theirs || left == 0 || sent_ciphertexts::was_resent(tx.vault.db()?, &device, body).await? {
+        if !theirs || left == 0 || sent_ciphertexts::was_resent(tx.vault.db()?, &device, body)? {
             continue;
         }
         left -= 1;
@@ -124,8 +117,8 @@ async fn resend(tx: &mut ClientTx<'_>, message: &Unattributed, unread: &Unread) 
             rand::random(),
             &Again { device, body: *body, sealed: inner, gap: None, lost: None, lost_earlier: None },
         );
-        let local = tx.queue_control(&room, &again.to_cbor()).await?;
-        sent_ciphertexts::set_resent(tx.vault.db()?, &device, body, local, now).await?;
+        let local = tx.queue_control(&room, &again.to_cbor())?;
+        sent_ciphertexts::set_resent(tx.vault.db()?, &device, body, local, now)?;
     }
     Ok(())
 }
@@ -142,11 +135,8 @@ pub(crate) fn seal<const MAX: usize>(
 }
 
 /// Returns the encryption key of the device that sent a message.
-pub(crate) async fn key_of(
-    tx: &mut ClientTx<'_>,
-    message: &Unattributed,
-) -> Result<Option<SealKey>, ClientError> {
-    if !devices::is_active(tx, &message.account, &message.device).await? {
+pub(crate) fn key_of(tx: &mut ClientTx<'_>, message: &Unattributed) -> Result<Option<SealKey>, ClientError> {
+    if !devices::is_active(tx, &message.account, &message.device)? {
         return Ok(None);
     }
     let find = |account: &Account| {
@@ -155,25 +145,25 @@ pub(crate) async fn key_of(
     if message.account == tx.owner.account.id() {
         return Ok(find(&tx.owner.account.now()));
     }
-    let contact = contacts::by_account(tx.vault.db()?, &message.account).await?;
+    let contact = contacts::by_account(tx.vault.db()?, &message.account)?;
     Ok(contact.and_then(|contact| find(&contact.account)))
 }
 
 /// Decrypts a message that was resent. It replaces the placeholder.
-pub(crate) async fn decrypt_resent(
+pub(crate) fn decrypt_resent(
     tx: &mut ClientTx<'_>,
     message: &Unattributed,
     again: &Again,
 ) -> Result<Option<Unattributed>, ClientError> {
     let room = message.room;
     // Only messages that were requested are accepted, and only once.
-    let Some(gap) = undecrypted::find(tx.vault.db()?, &room, &again.body).await? else {
+    let Some(gap) = undecrypted::find(tx.vault.db()?, &room, &again.body)? else {
         return Ok(None);
     };
     let Some(sealed) = &again.sealed else {
         let reason = "it could not be opened, and its sender no longer has it";
-        if let Some(local) = undecrypted::set_reason(tx.vault.db()?, &again.body, reason).await? {
-            tx.emit_message(local).await?;
+        if let Some(local) = undecrypted::set_reason(tx.vault.db()?, &again.body, reason)? {
+            tx.emit_message(local)?;
         }
         return Ok(None);
     };
@@ -188,7 +178,7 @@ pub(crate) async fn decrypt_resent(
         .is_ok_and(|content| content.as_again().is_some() || content.as_unread().is_some());
     if nested {
         // It was not for people, so no line must say that they lack it.
-        undecrypted::close(tx.vault.db()?, again.body.as_bytes()).await?;
+        undecrypted::close(tx.vault.db()?, again.body.as_bytes())?;
         return Ok(None);
     }
     Ok(Some(Unattributed {

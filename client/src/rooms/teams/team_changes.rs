@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use posthouse_spec::directory::TeamRule;
 use posthouse_spec::room::{Role, RoomContext};
 use posthouse_spec::{AccountId, Domain, Millis};
+use rusqlite::Connection;
 
 use super::team_rule::ByTeam;
 use super::{team_choice, team_leavers, team_rule};
@@ -14,7 +15,6 @@ use crate::rooms::members::owners;
 use crate::rooms::moving::membership;
 use crate::rooms::moving::membership::rules::may_remove;
 use crate::rooms::room_events;
-use crate::vault::db::sql::SqliteConnection;
 use crate::vault::people::{suspensions, wanted_chains};
 use crate::vault::rooms::changes::Automatic;
 use crate::vault::rooms::room::RoomRow;
@@ -93,74 +93,70 @@ impl Lists {
 }
 
 /// Brings a group in line with its teams.
-pub(crate) async fn reconcile(
-    tx: &mut ClientTx<'_>,
-    room: &RoomRow,
-    lists: &Lists,
-) -> Result<(), ClientError> {
+pub(crate) fn reconcile(tx: &mut ClientTx<'_>, room: &RoomRow, lists: &Lists) -> Result<(), ClientError> {
     let (Some(rule), Some(context)) =
-        (teams::rule(tx.vault.db()?, &room.chat).await?, contexts::newest(tx.vault.db()?, &room.room).await?)
+        (teams::rule(tx.vault.db()?, &room.chat)?, contexts::newest(tx.vault.db()?, &room.room)?)
     else {
         return Ok(());
     };
-    let (own, mut homes) = (tx.owner.account.id(), team_rule::homes(tx.vault.db()?, room).await?);
-    let returned = memberships::violated(tx.vault.db()?, &room.chat, &room.room).await?;
-    let mut busy = changes::busy_accounts(tx.vault.db()?, &room.room, tx.now).await?;
+    let (own, mut homes) = (tx.owner.account.id(), team_rule::homes(tx.vault.db()?, room)?);
+    let returned = memberships::violated(tx.vault.db()?, &room.chat, &room.room)?;
+    let mut busy = changes::busy_accounts(tx.vault.db()?, &room.room, tx.now)?;
     // Somebody whom a move has brought back would otherwise count as added by hand.
     for row in returned {
         homes.remove(&row.membership.account);
         busy.insert(row.membership.account);
     }
     let (mut ties, mut left, mut leavers) = (BTreeMap::new(), ByTeam::new(), Vec::new());
-    for (account, known) in teams::members(tx.vault.db()?, &room.chat).await? {
+    for (account, known) in teams::members(tx.vault.db()?, &room.chat)? {
         // An exclusion lasts until they arrive, because their addition in a former room may be a team's.
         let is_disputed = known.tie == Tie::Excluded
-            && awaited_members::find(tx.vault.db()?, &room.chat, &account).await?.is_some();
+            && awaited_members::find(tx.vault.db()?, &room.chat, &account)?.is_some();
         let mut judged = lists.judge(&rule, &account, homes.get(&account).filter(|_| !is_disputed), &known);
         if judged.is_none()
             && known.tie == Tie::Wanted
-            && !changes::withdraw(tx.vault.db()?, &room.room, &account, Automatic::Invitation).await?
+            && !changes::withdraw(tx.vault.db()?, &room.room, &account, Automatic::Invitation)?
             && busy.contains(&account)
         {
             // The commit is on its way. Without the tie they would count as added by hand.
             judged = Some(known.clone());
         }
         if judged.as_ref() != Some(&known) {
-            teams::put_member(tx.vault.db()?, &room.chat, &account, judged.as_ref()).await?;
+            teams::put_member(tx.vault.db()?, &room.chat, &account, judged.as_ref())?;
         }
         let Some(judged) = judged else { continue };
         leavers.extend((judged.tie == Tie::Left && lists.covers(&rule, &judged.team)).then_some(account));
         if judged.tie == Tie::Left && known.tie != Tie::Left {
             if context.role(&account) > Role::Member {
                 // Their record says whether they are only suspended.
-                wanted_chains::want(tx.vault.db()?, &account, &judged.team.0).await?;
+                wanted_chains::want(tx.vault.db()?, &account, &judged.team.0)?;
             }
             left.entry(judged.team).or_default().push(account);
         }
         if judged.tie != Tie::Left && known.tie == Tie::Left {
-            changes::withdraw(tx.vault.db()?, &room.room, &account, Automatic::Removal).await?;
-            room_events::emit_room_changed(tx, room).await?;
+            changes::withdraw(tx.vault.db()?, &room.room, &account, Automatic::Removal)?;
+            room_events::emit_room_changed(tx, room)?;
         }
         ties.insert(account, judged.tie);
     }
     if !left.is_empty() {
-        team_rule::report(tx, room, &rule, left, Tie::Left).await?;
-        room_events::emit_room_changed(tx, room).await?;
+        team_rule::report(tx, room, &rule, left, Tie::Left)?;
+        room_events::emit_room_changed(tx, room)?;
     }
-    if *context.owners == [own] && team_choice::sign(tx, room).await? {
-        team_rule::repeat(tx, room).await?;
+    if *context.owners == [own] && team_choice::sign(tx, room)? {
+        team_rule::repeat(tx, room)?;
     }
     // If a team was emptied by mistake, its admins have left it too. Then the group stays as it is.
     let has_left = ties.get(&own) == Some(&Tie::Left);
     if !has_left {
-        leavers = remove(tx, room, &context, leavers, (lists, &busy)).await?;
+        leavers = remove(tx, room, &context, leavers, (lists, &busy))?;
     }
     let is_listed = |account: &AccountId| {
         homes.get(account).is_some_and(|home| lists.team_of(&rule, account, home).is_some())
     };
-    team_leavers::update(tx, room, &leavers, is_listed).await?;
+    team_leavers::update(tx, room, &leavers, is_listed)?;
     // A newcomer would make a plain member's successor differ from the group, and would stay behind in it if it loses.
-    let role = owners::as_decided(tx.vault.db()?, &room.room, context.clone()).await?.role(&own);
+    let role = owners::as_decided(tx.vault.db()?, &room.room, context.clone())?.role(&own);
     if has_left || role < context.policy.add {
         return Ok(());
     }
@@ -176,61 +172,59 @@ pub(crate) async fn reconcile(
             && !context.is_banned(account)
             && context.role(account) == Role::Member
     });
-    add(tx, room, wanted, busy.len()).await
+    add(tx, room, wanted, busy.len())
 }
 
 /// Queues the removal of those leavers whom this account may remove now. Returns the others.
-async fn remove(
+fn remove(
     tx: &mut ClientTx<'_>,
     room: &RoomRow,
     context: &RoomContext,
     leavers: Vec<AccountId>,
     (lists, busy): (&Lists, &BTreeSet<AccountId>),
 ) -> Result<Vec<AccountId>, ClientError> {
-    if leavers.is_empty() || is_on_hold(&teams::members(tx.vault.db()?, &room.chat).await?, tx.now) {
+    if leavers.is_empty() || is_on_hold(&teams::members(tx.vault.db()?, &room.chat)?, tx.now) {
         return Ok(leavers);
     }
     let mut staying = Vec::new();
     for account in leavers {
         let keeps_role =
-            context.role(&account) > Role::Member && !has_surely_left(tx, room, &account, lists).await?;
+            context.role(&account) > Role::Member && !has_surely_left(tx, room, &account, lists)?;
         // The invitation to a successor need not be waited for.
-        let is_busy = busy.contains(&account)
-            && awaited_members::find(tx.vault.db()?, &room.chat, &account).await?.is_none();
+        let is_busy =
+            busy.contains(&account) && awaited_members::find(tx.vault.db()?, &room.chat, &account)?.is_none();
         if is_busy || keeps_role || !may_remove(context, &tx.owner.account.id(), &account) {
             staying.push(account);
         } else {
-            let removal =
-                changes::insert_automatic_removal(tx.vault.db()?, &room.room, &account, tx.now).await?;
-            membership::apply::decide_without_commit(tx, room, removal).await?;
+            let removal = changes::insert_automatic_removal(tx.vault.db()?, &room.room, &account, tx.now)?;
+            membership::apply::decide_without_commit(tx, room, removal)?;
         }
     }
     Ok(staying)
 }
 
 /// Checks whether a member has left their team by a fresh list, and neither by a suspension nor together with most members.
-pub(crate) async fn has_surely_left(
+pub(crate) fn has_surely_left(
     tx: &mut ClientTx<'_>,
     room: &RoomRow,
     account: &AccountId,
     lists: &Lists,
 ) -> Result<bool, VaultError> {
     let db = tx.vault.db()?;
-    let (Some(rule), ties) = (teams::rule(db, &room.chat).await?, teams::members(db, &room.chat).await?)
-    else {
+    let (Some(rule), ties) = (teams::rule(db, &room.chat)?, teams::members(db, &room.chat)?) else {
         return Ok(false);
     };
     let Some(member) = ties.get(account).filter(|member| member.tie == Tie::Left) else { return Ok(false) };
     Ok(lists.covers(&rule, &member.team)
         && lists.team_of(&rule, account, &member.team.0).is_none()
         && !is_on_hold(&ties, lists.asked)
-        && !wanted_chains::relays(db, account).await?.contains(&member.team.0)
-        && suspensions::relay(db, account).await?.is_none()
+        && !wanted_chains::relays(db, account)?.contains(&member.team.0)
+        && suspensions::relay(db, account)?.is_none()
         && member.since < lists.asked)
 }
 
 /// Queues as many additions as the room may have space for.
-async fn add(
+fn add(
     tx: &mut ClientTx<'_>,
     room: &RoomRow,
     wanted: BTreeMap<AccountId, TeamKey>,
@@ -239,18 +233,18 @@ async fn add(
     if wanted.is_empty() {
         return Ok(());
     }
-    let space = free_leaves(tx.vault.db()?, room).await?.saturating_sub(pending);
+    let space = free_leaves(tx.vault.db()?, room)?.saturating_sub(pending);
     for (account, team) in wanted.into_iter().take(space) {
         let member = TeamMember { team, tie: Tie::Wanted, since: tx.now };
-        teams::put_member(tx.vault.db()?, &room.chat, &account, Some(&member)).await?;
-        changes::insert_carried(tx.vault.db()?, &room.room, &account, tx.now).await?;
+        teams::put_member(tx.vault.db()?, &room.chat, &account, Some(&member))?;
+        changes::insert_carried(tx.vault.db()?, &room.room, &account, tx.now)?;
     }
     Ok(())
 }
 
 /// Returns the number of further devices that fit into a room.
-pub(crate) async fn free_leaves(db: &mut SqliteConnection, room: &RoomRow) -> Result<usize, VaultError> {
-    let used: u64 = members::list(db, &room.room).await?.iter().map(|member| member.row.devices).sum();
+pub(crate) fn free_leaves(db: &Connection, room: &RoomRow) -> Result<usize, VaultError> {
+    let used: u64 = members::list(db, &room.room)?.iter().map(|member| member.row.devices).sum();
     Ok(room.suite.max_leaves().saturating_sub(usize::try_from(used).unwrap_or(usize::MAX)))
 }
 

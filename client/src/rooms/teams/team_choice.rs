@@ -18,22 +18,21 @@ use crate::vault::rooms::teams::{TeamMember, Tie};
 use crate::vault::rooms::{contexts, members, teams};
 
 /// Signs the stored rule for the current room, unless an active device of this account has. Returns whether it did.
-pub(crate) async fn sign(tx: &mut ClientTx<'_>, room: &RoomRow) -> Result<bool, ClientError> {
+pub(crate) fn sign(tx: &mut ClientTx<'_>, room: &RoomRow) -> Result<bool, ClientError> {
     let (db, owner) = (tx.vault.db()?, tx.owner);
-    let Some(rule) = teams::rule(db, &room.chat).await? else { return Ok(false) };
-    let is_signed = teams::choice(db, &room.chat).await?.is_some_and(|signed| {
+    let Some(rule) = teams::rule(db, &room.chat)? else { return Ok(false) };
+    let is_signed = teams::choice(db, &room.chat)?.is_some_and(|signed| {
         owner.account.now().devices().iter().any(|keys| PublicKey::from(keys.device) == signed.kid())
             && signed.peek().is_ok_and(|choice| choice.room == room.current)
     });
     if !is_signed {
-        teams::put_choice(db, &room.chat, &owner.device.sign(&TeamChoice { room: room.current, rule }))
-            .await?;
+        teams::put_choice(db, &room.chat, &owner.device.sign(&TeamChoice { room: room.current, rule }))?;
     }
     Ok(!is_signed)
 }
 
 /// Processes the rule in a statement of the member `by`.
-pub(crate) async fn take(
+pub(crate) fn take(
     tx: &mut ClientTx<'_>,
     room: &RoomRow,
     by: AccountId,
@@ -41,50 +40,49 @@ pub(crate) async fn take(
 ) -> Result<(), ClientError> {
     let (db, own) = (tx.vault.db()?, tx.owner.account.id());
     let Some(rule) = &said.teams else { return Ok(()) };
-    let Some(context) = contexts::newest(db, &room.current).await? else { return Ok(()) };
-    if by != own && *context.owners == [own] && !has_admin(tx, room).await? {
-        let known = teams::rule(tx.vault.db()?, &room.chat).await?;
+    let Some(context) = contexts::newest(db, &room.current)? else { return Ok(()) };
+    if by != own && *context.owners == [own] && !has_admin(tx, room)? {
+        let known = teams::rule(tx.vault.db()?, &room.chat)?;
         let is_new = tx.owner.registered.is_some_and(|since| tx.now < since.after(team_rule::NEW_MS));
         let chosen = said.team_choice.as_ref().and_then(|signed| own_rule(tx, room, signed));
         match chosen
             .filter(|chosen| known.as_ref().is_none_or(|known| is_new && known.version < chosen.version))
         {
             Some(chosen) => {
-                return restore(tx, room, &chosen, rule, said.excluded.as_deref().unwrap_or_default()).await;
+                return restore(tx, room, &chosen, rule, said.excluded.as_deref().unwrap_or_default());
             }
-            None if known.is_none() => return show_unsigned(tx, room, by, rule).await,
+            None if known.is_none() => return show_unsigned(tx, room, by, rule),
             None => {}
         }
     }
-    let current = without_returned(tx, room, rule, said.excluded.as_deref().unwrap_or_default()).await?;
-    team_rule::take(tx, room, by, &current).await?;
+    let current = without_returned(tx, room, rule, said.excluded.as_deref().unwrap_or_default())?;
+    team_rule::take(tx, room, by, &current)?;
     let (db, role) = (tx.vault.db()?, context.role(&by));
-    let (Some(known), Some(signed)) = (teams::rule(db, &room.chat).await?, &said.team_choice) else {
+    let (Some(known), Some(signed)) = (teams::rule(db, &room.chat)?, &said.team_choice) else {
         return Ok(());
     };
     if !signed.peek().is_ok_and(|choice| choice.rule.teams == known.teams) {
         if role == Role::Owner && rule.version < known.version {
             // Somebody has shown an earlier rule to the owner's new device.
-            team_rule::offer(tx, room).await?;
+            team_rule::offer(tx, room)?;
         }
     } else if room.is_current()
-        && (role == Role::Owner
-            || role >= context.policy.add && teams::choice(db, &room.chat).await?.is_none())
+        && (role == Role::Owner || role >= context.policy.add && teams::choice(db, &room.chat)?.is_none())
     {
-        teams::put_choice(db, &room.chat, signed).await?;
+        teams::put_choice(db, &room.chat, signed)?;
     }
     Ok(())
 }
 
 /// Leaves out the members whom the sender of a rule still takes for excluded. A person may have added them since, and they must
 /// not count as having come with the team.
-async fn without_returned(
+fn without_returned(
     tx: &mut ClientTx<'_>,
     room: &RoomRow,
     rule: &TeamRule,
     excluded: &[AccountId],
 ) -> Result<TeamRule, ClientError> {
-    let homes = team_rule::homes(tx.vault.db()?, room).await?;
+    let homes = team_rule::homes(tx.vault.db()?, room)?;
     let returned: Vec<_> = excluded.iter().filter(|account| homes.contains_key(account)).collect();
     let others = |members: &[AccountId]| {
         members.iter().filter(|account| !returned.contains(account)).copied().collect()
@@ -95,16 +93,13 @@ async fn without_returned(
     ))
 }
 
-async fn has_admin(tx: &mut ClientTx<'_>, room: &RoomRow) -> Result<bool, ClientError> {
-    Ok(members::list(tx.vault.db()?, &room.current)
-        .await?
-        .iter()
-        .any(|member| member.row.role == Role::Admin))
+fn has_admin(tx: &mut ClientTx<'_>, room: &RoomRow) -> Result<bool, ClientError> {
+    Ok(members::list(tx.vault.db()?, &room.current)?.iter().any(|member| member.row.role == Role::Admin))
 }
 
 /// Takes this account's own rule, together with a member's word on who has come with the teams, and who must stay out. That word can
 /// only keep people of a team's relay out of the group.
-async fn restore(
+fn restore(
     tx: &mut ClientTx<'_>,
     room: &RoomRow,
     chosen: &TeamRule,
@@ -112,8 +107,8 @@ async fn restore(
     excluded: &[AccountId],
 ) -> Result<(), ClientError> {
     let own = tx.owner.account.id();
-    team_rule::take(tx, room, own, chosen).await?;
-    let homes = team_rule::homes(tx.vault.db()?, room).await?;
+    team_rule::take(tx, room, own, chosen)?;
+    let homes = team_rule::homes(tx.vault.db()?, room)?;
     for team in said.teams.iter() {
         if !chosen.teams.iter().any(|chosen| teams::key(chosen) == teams::key(team)) {
             continue;
@@ -125,10 +120,10 @@ async fn restore(
                 Some(_) => Tie::Claimed,
             };
             let member = TeamMember { team: teams::key(team), tie, since: tx.now };
-            teams::put_member(tx.vault.db()?, &room.chat, account, Some(&member)).await?;
+            teams::put_member(tx.vault.db()?, &room.chat, account, Some(&member))?;
         }
     }
-    team_rule::take_excluded(tx, room, &own, excluded).await
+    team_rule::take_excluded(tx, room, &own, excluded)
 }
 
 /// Returns a rule that a device of this account has signed for a room. A revoked device must have dated it before its revocation.
@@ -140,20 +135,18 @@ fn own_rule(tx: &ClientTx<'_>, room: &RoomRow, signed: &Signed<TeamChoice>) -> O
 }
 
 /// Asks the user, once, to choose the teams that a member names.
-async fn show_unsigned(
+fn show_unsigned(
     tx: &mut ClientTx<'_>,
     room: &RoomRow,
     account: AccountId,
     rule: &TeamRule,
 ) -> Result<(), ClientError> {
-    if rule.teams.is_empty() || system_messages::is_told_of_teams(tx.vault.db()?, &room.chat).await? {
+    if rule.teams.is_empty() || system_messages::is_told_of_teams(tx.vault.db()?, &room.chat)? {
         return Ok(());
     }
     let mut teams = Vec::new();
     for team in rule.teams.iter() {
-        teams.push(team_rule::name(tx, team).await?);
+        teams.push(team_rule::name(tx, team)?);
     }
-    room_events::put_notice(tx, &room.current, ChatNotice::TeamsUnconfirmed { account, teams })
-        .await
-        .map(drop)
+    room_events::put_notice(tx, &room.current, ChatNotice::TeamsUnconfirmed { account, teams }).map(drop)
 }

@@ -9,6 +9,7 @@ use posthouse_spec::directory::{FollowedTeam, TeamRule};
 use posthouse_spec::limits::MAX_LEAVES;
 use posthouse_spec::room::{Membership, MembershipState, Role, RoomContext};
 use posthouse_spec::{AccountId, Domain, RoomId};
+use rusqlite::Connection;
 
 use crate::error::{ClientError, VaultError};
 use crate::model::moving::ChatNotice;
@@ -16,7 +17,6 @@ use crate::model::room_change::RoomChange;
 use crate::rooms::client_tx::ClientTx;
 use crate::rooms::room_events;
 use crate::text::printable::legible_line;
-use crate::vault::db::sql::SqliteConnection;
 use crate::vault::messages::system_messages;
 use crate::vault::rooms::changes::{Automatic, ChangeRow};
 use crate::vault::rooms::room::RoomRow;
@@ -30,26 +30,25 @@ pub(crate) const NEW_MS: u64 = 24 * 60 * 60 * 1_000;
 pub(crate) type ByTeam = BTreeMap<TeamKey, Vec<AccountId>>;
 
 /// Processes a rule from the member `by`. Only owners change it. Those who add people pass it on.
-pub(crate) async fn take(
+pub(crate) fn take(
     tx: &mut ClientTx<'_>,
     room: &RoomRow,
     by: AccountId,
     said: &TeamRule,
 ) -> Result<(), ClientError> {
-    let Some(context) = contexts::newest(tx.vault.db()?, &room.current).await?.filter(|_| room.is_group())
-    else {
+    let Some(context) = contexts::newest(tx.vault.db()?, &room.current)?.filter(|_| room.is_group()) else {
         return Ok(());
     };
-    let (role, before) = (context.role(&by), teams::rule(tx.vault.db()?, &room.chat).await?);
+    let (role, before) = (context.role(&by), teams::rule(tx.vault.db()?, &room.chat)?);
     let own = tx.owner.account.id();
     // An owner may be back in the team, and nobody would repeat their decision.
     if role < context.policy.add && by != own
-        || role < Role::Owner && teams::member(tx.vault.db()?, &room.chat, &by, Tie::Left).await?.is_some()
+        || role < Role::Owner && teams::member(tx.vault.db()?, &room.chat, &by, Tie::Left)?.is_some()
     {
         return Ok(());
     }
     let is_new_here = before.as_ref().is_some_and(teams::is_placeholder)
-        || room.first_epoch.0 > 0 && tx.now < room::created(tx.vault.db()?, &room.room).await?.after(NEW_MS);
+        || room.first_epoch.0 > 0 && tx.now < room::created(tx.vault.db()?, &room.room)?.after(NEW_MS);
     let before = before.filter(|before| !teams::is_placeholder(before));
     // A version far in the future could never be replaced.
     let version = if role == Role::Owner { said.version.min(tx.time().after(NEW_MS).0) } else { 0 };
@@ -60,21 +59,21 @@ pub(crate) async fn take(
     };
     let keys = |rule: &TeamRule| rule.teams.iter().map(teams::key).collect::<BTreeSet<_>>();
     let (followed, earlier) = (keys(&rule), before.as_ref().map(keys).unwrap_or_default());
-    teams::put_rule(tx.vault.db()?, &room.chat, &rule).await?;
+    teams::put_rule(tx.vault.db()?, &room.chat, &rule)?;
     if followed != earlier {
         // An admin acts on the rule, and should see whose word it is.
-        changed(tx, room, &rule, (version > 0 || context.role(&own) >= Role::Admin).then_some(by)).await?;
+        changed(tx, room, &rule, (version > 0 || context.role(&own) >= Role::Admin).then_some(by))?;
     }
 
-    let joined = take_ties(tx, room, (&context, by), said, &followed).await?;
+    let joined = take_ties(tx, room, (&context, by), said, &followed)?;
     if followed == earlier {
-        report(tx, room, &rule, joined, Tie::Confirmed).await?;
+        report(tx, room, &rule, joined, Tie::Confirmed)?;
     }
     Ok(())
 }
 
 /// Stores who has come with the followed teams, by the word of a member. Returns the members for whom that is news.
-async fn take_ties(
+fn take_ties(
     tx: &mut ClientTx<'_>,
     room: &RoomRow,
     (context, by): (&RoomContext, AccountId),
@@ -82,8 +81,7 @@ async fn take_ties(
     followed: &BTreeSet<TeamKey>,
 ) -> Result<ByTeam, ClientError> {
     let role = context.role(&by);
-    let (ties, homes) =
-        (teams::members(tx.vault.db()?, &room.chat).await?, homes(tx.vault.db()?, room).await?);
+    let (ties, homes) = (teams::members(tx.vault.db()?, &room.chat)?, homes(tx.vault.db()?, room)?);
     let mut joined = ByTeam::new();
     for team in
         said.teams.iter().filter(|team| followed.contains(&teams::key(team))).cloned().collect::<Vec<_>>()
@@ -97,8 +95,7 @@ async fn take_ties(
                 Some(_)
                     if !ties.contains_key(account)
                         && context.role(account) == Role::Member
-                        && system_messages::was_added_by(tx.vault.db()?, &room.chat, account, &by)
-                            .await? =>
+                        && system_messages::was_added_by(tx.vault.db()?, &room.chat, account, &by)? =>
                 {
                     Tie::Vouched
                 }
@@ -110,53 +107,52 @@ async fn take_ties(
                 _ => {}
             }
             let member = TeamMember { team: teams::key(&team), tie, since: tx.now };
-            teams::put_member(tx.vault.db()?, &room.chat, account, Some(&member)).await?;
+            teams::put_member(tx.vault.db()?, &room.chat, account, Some(&member))?;
         }
     }
     Ok(joined)
 }
 
 /// Unties the people who are in no followed team any more, and says in the chat what `owner` has decided.
-async fn changed(
+fn changed(
     tx: &mut ClientTx<'_>,
     room: &RoomRow,
     rule: &TeamRule,
     owner: Option<AccountId>,
 ) -> Result<(), ClientError> {
-    for (account, member) in teams::members(tx.vault.db()?, &room.chat).await? {
+    for (account, member) in teams::members(tx.vault.db()?, &room.chat)? {
         if member.tie != Tie::Excluded && !rule.teams.iter().any(|team| teams::key(team) == member.team) {
             if member.tie == Tie::Wanted {
-                changes::withdraw(tx.vault.db()?, &room.current, &account, Automatic::Invitation).await?;
+                changes::withdraw(tx.vault.db()?, &room.current, &account, Automatic::Invitation)?;
             }
-            let other = known_team_of(tx, rule, &account).await?.filter(|other| other.0 == member.team.0);
+            let other = known_team_of(tx, rule, &account)?.filter(|other| other.0 == member.team.0);
             teams::put_member(
                 tx.vault.db()?,
                 &room.chat,
                 &account,
                 other.map(|team| TeamMember { team, ..member }).as_ref(),
-            )
-            .await?;
+            )?;
         }
     }
     tx.work = true;
     let Some(account) = owner else { return Ok(()) };
     let mut teams = Vec::new();
     for team in rule.teams.iter() {
-        teams.push(name(tx, team).await?);
+        teams.push(name(tx, team)?);
     }
-    room_events::put_notice(tx, &room.current, ChatNotice::Teams { account, teams }).await.map(drop)
+    room_events::put_notice(tx, &room.current, ChatNotice::Teams { account, teams }).map(drop)
 }
 
 /// Sends the rule of a group to its members, if it has one.
-pub(crate) async fn offer(tx: &mut ClientTx<'_>, room: &RoomRow) -> Result<(), ClientError> {
-    let Some(rule) = teams::rule(tx.vault.db()?, &room.chat).await? else { return Ok(()) };
-    let mut ties: Vec<_> = teams::members(tx.vault.db()?, &room.chat).await?.into_iter().collect();
+pub(crate) fn offer(tx: &mut ClientTx<'_>, room: &RoomRow) -> Result<(), ClientError> {
+    let Some(rule) = teams::rule(tx.vault.db()?, &room.chat)? else { return Ok(()) };
+    let mut ties: Vec<_> = teams::members(tx.vault.db()?, &room.chat)?.into_iter().collect();
     // Passing a claim on would vouch for it.
     ties.retain(|(_, member)| !matches!(member.tie, Tie::Wanted | Tie::Claimed));
     // A device that cannot read the team never learns that somebody who is out has left it, and may come back with it.
-    let lists = listed(tx, &rule).await?;
+    let lists = listed(tx, &rule)?;
     ties.retain(|(account, member)| member.tie != Tie::Out || lists.contains(account));
-    let excluded = all_excluded(tx, room).await?;
+    let excluded = all_excluded(tx, room)?;
     ties.sort_by_key(|(_, member)| matches!(member.tie, Tie::Out | Tie::Excluded));
     let mut members = ByTeam::new();
     for (account, member) in ties.into_iter().take(MAX_LEAVES) {
@@ -167,76 +163,72 @@ pub(crate) async fn offer(tx: &mut ClientTx<'_>, room: &RoomRow) -> Result<(), C
         return Ok(());
     }
     let (teams, team_choice) =
-        (Some(with_members(&rule, members)), teams::choice(tx.vault.db()?, &room.chat).await?);
-    tx.tell(&room.room, &Unread { teams, team_choice, excluded, ..Unread::default() }).await?;
-    let leavers = teams::reported_leavers(tx.vault.db()?, &room.chat).await?;
+        (Some(with_members(&rule, members)), teams::choice(tx.vault.db()?, &room.chat)?);
+    tx.tell(&room.room, &Unread { teams, team_choice, excluded, ..Unread::default() })?;
+    let leavers = teams::reported_leavers(tx.vault.db()?, &room.chat)?;
     if leavers.is_empty() {
         return Ok(());
     }
     tx.tell(&room.room, &Unread { leavers: List::new(Vec::from_iter(leavers)).ok(), ..Unread::default() })
-        .await
 }
 
-async fn all_excluded(
+fn all_excluded(
     tx: &mut ClientTx<'_>,
     room: &RoomRow,
 ) -> Result<Option<List<AccountId, MAX_LEAVES>>, VaultError> {
-    let mut ties = teams::members(tx.vault.db()?, &room.chat).await?;
+    let mut ties = teams::members(tx.vault.db()?, &room.chat)?;
     ties.retain(|_, member| member.tie == Tie::Excluded);
     Ok(List::new(ties.into_keys().take(MAX_LEAVES).collect()).ok().filter(|excluded| !excluded.is_empty()))
 }
 
 /// Lets an owner say again which teams a group follows. It leaves out who has come with them, because that may be outdated.
-pub(crate) async fn repeat(tx: &mut ClientTx<'_>, room: &RoomRow) -> Result<(), ClientError> {
+pub(crate) fn repeat(tx: &mut ClientTx<'_>, room: &RoomRow) -> Result<(), ClientError> {
     let own = tx.owner.account.id();
-    if let Some(rule) = teams::rule(tx.vault.db()?, &room.chat).await?.filter(|rule| rule.version > 0)
-        && contexts::newest(tx.vault.db()?, &room.room)
-            .await?
+    if let Some(rule) = teams::rule(tx.vault.db()?, &room.chat)?.filter(|rule| rule.version > 0)
+        && contexts::newest(tx.vault.db()?, &room.room)?
             .is_some_and(|context| context.role(&own) == Role::Owner)
     {
-        let team_choice = teams::choice(tx.vault.db()?, &room.chat).await?;
-        let leavers =
-            List::new(Vec::from_iter(teams::reported_leavers(tx.vault.db()?, &room.chat).await?)).ok();
-        let excluded = all_excluded(tx, room).await?;
+        let team_choice = teams::choice(tx.vault.db()?, &room.chat)?;
+        let leavers = List::new(Vec::from_iter(teams::reported_leavers(tx.vault.db()?, &room.chat)?)).ok();
+        let excluded = all_excluded(tx, room)?;
         tx.tell(
             &room.room,
             &Unread { teams: Some(rule), team_choice, leavers, excluded, ..Unread::default() },
-        )
-        .await?;
+        )?;
     }
     Ok(())
 }
 
 /// Returns the accounts in the stored lists of the followed teams.
-async fn listed(tx: &mut ClientTx<'_>, rule: &TeamRule) -> Result<BTreeSet<AccountId>, VaultError> {
+fn listed(tx: &mut ClientTx<'_>, rule: &TeamRule) -> Result<BTreeSet<AccountId>, VaultError> {
     let mut accounts = BTreeSet::new();
     for team in rule.teams.iter() {
-        let list = teams::known(tx.vault.db()?, &teams::key(team)).await?.list.and_then(|list| list.members);
+        let list = teams::known(tx.vault.db()?, &teams::key(team))?.list.and_then(|list| list.members);
         accounts.extend(list.into_iter().flat_map(List::into_vec));
     }
     Ok(accounts)
 }
 
 /// Handles a finished change of this device. A commit does not show the others whether a person has decided on a removal.
-pub(crate) async fn after_own_change(tx: &mut ClientTx<'_>, change: &ChangeRow) -> Result<(), ClientError> {
+pub(crate) fn after_own_change(tx: &mut ClientTx<'_>, change: &ChangeRow) -> Result<(), ClientError> {
     if let (RoomChange::Remove { .. }, Some(account), false) =
         (&change.change, change.account, change.automatic)
-        && teams::rule(tx.vault.db()?, &change.chat).await?.is_some_and(|rule| !rule.teams.is_empty())
-        && let Some(room) = room::by_id(tx.vault.db()?, &change.room).await?
+        && teams::rule(tx.vault.db()?, &change.chat)?.is_some_and(|rule| !rule.teams.is_empty())
+        && let Some(room) = room::by_id(tx.vault.db()?, &change.room)?
     {
-        exclude(tx, &room, &account).await?;
-        tx.tell(&room.room, &Unread { excluded: List::new(vec![account]).ok(), ..Unread::default() }).await?;
+        exclude(tx, &room, &account)?;
+        tx.tell(&room.room, &Unread { excluded: List::new(vec![account]).ok(), ..Unread::default() })?;
     }
     Ok(())
 }
 
 /// Returns the accounts of some memberships that must not come back with a team.
-pub(crate) async fn excluded_among(
+pub(crate) fn excluded_among(
     tx: &mut ClientTx<'_>,
     room: &RoomRow,
     memberships: &[Membership],
 ) -> Result<Option<List<AccountId, MAX_LEAVES>>, VaultError> {
-    let ties = teams::members(tx.vault.db()?, &room.chat).await?;
+    let ties = teams::members(tx.vault.db()?, &room.chat)?;
     let out = memberships
         .iter()
         .filter(|stated| stated.state != MembershipState::Added)
@@ -246,29 +238,23 @@ pub(crate) async fn excluded_among(
 }
 
 /// Checks whether a member has come with a team, and was not added by a person since.
-pub(crate) async fn is_tied(
-    db: &mut SqliteConnection,
-    chat: &RoomId,
-    account: &AccountId,
-) -> Result<bool, VaultError> {
-    Ok(teams::member(db, chat, account, Tie::Confirmed).await?.is_some()
-        || teams::member(db, chat, account, Tie::Vouched).await?.is_some())
+pub(crate) fn is_tied(db: &Connection, chat: &RoomId, account: &AccountId) -> Result<bool, VaultError> {
+    Ok(teams::member(db, chat, account, Tie::Confirmed)?.is_some()
+        || teams::member(db, chat, account, Tie::Vouched)?.is_some())
 }
 
 /// Processes an admin's word that people must not come back with a team.
-pub(crate) async fn take_excluded(
+pub(crate) fn take_excluded(
     tx: &mut ClientTx<'_>,
     room: &RoomRow,
     by: &AccountId,
     accounts: &[AccountId],
 ) -> Result<(), ClientError> {
-    if contexts::newest(tx.vault.db()?, &room.current)
-        .await?
-        .is_some_and(|context| context.role(by) >= Role::Admin)
+    if contexts::newest(tx.vault.db()?, &room.current)?.is_some_and(|context| context.role(by) >= Role::Admin)
     {
         for account in accounts {
-            if !memberships::belongs(tx.vault.db()?, room, account).await? {
-                exclude(tx, room, account).await?;
+            if !memberships::belongs(tx.vault.db()?, room, account)? {
+                exclude(tx, room, account)?;
             }
         }
     }
@@ -287,78 +273,69 @@ pub(crate) fn with_members(rule: &TeamRule, mut members: ByTeam) -> TeamRule {
 }
 
 /// Handles new members. They count as added by hand, unless this device was adding them too, or until their adder says otherwise.
-pub(crate) async fn came(
-    tx: &mut ClientTx<'_>,
-    room: &RoomRow,
-    accounts: &[AccountId],
-) -> Result<(), ClientError> {
-    let Some(rule) = teams::rule(tx.vault.db()?, &room.chat).await? else { return Ok(()) };
+pub(crate) fn came(tx: &mut ClientTx<'_>, room: &RoomRow, accounts: &[AccountId]) -> Result<(), ClientError> {
+    let Some(rule) = teams::rule(tx.vault.db()?, &room.chat)? else { return Ok(()) };
     let mut joined = ByTeam::new();
     for account in accounts {
-        let wanted = teams::member(tx.vault.db()?, &room.chat, account, Tie::Wanted).await?;
+        let wanted = teams::member(tx.vault.db()?, &room.chat, account, Tie::Wanted)?;
         let member = wanted.map(|wanted| TeamMember { tie: Tie::Confirmed, ..wanted });
-        teams::put_member(tx.vault.db()?, &room.chat, account, member.as_ref()).await?;
+        teams::put_member(tx.vault.db()?, &room.chat, account, member.as_ref())?;
         if let Some(member) = member {
             joined.entry(member.team).or_default().push(*account);
         }
     }
-    report(tx, room, &rule, joined, Tie::Confirmed).await
+    report(tx, room, &rule, joined, Tie::Confirmed)
 }
 
 /// Handles somebody who has left the group or was removed. A team in which they are does not bring them back.
-pub(crate) async fn went(
+pub(crate) fn went(
     tx: &mut ClientTx<'_>,
     room: &RoomRow,
     account: &AccountId,
     how: MembershipState,
 ) -> Result<(), ClientError> {
-    let Some(rule) = teams::rule(tx.vault.db()?, &room.chat).await? else { return Ok(()) };
-    let mut leavers = teams::reported_leavers(tx.vault.db()?, &room.chat).await?;
+    let Some(rule) = teams::rule(tx.vault.db()?, &room.chat)? else { return Ok(()) };
+    let mut leavers = teams::reported_leavers(tx.vault.db()?, &room.chat)?;
     if leavers.remove(account) {
-        teams::set_reported_leavers(tx.vault.db()?, &room.chat, &leavers).await?;
+        teams::set_reported_leavers(tx.vault.db()?, &room.chat, &leavers)?;
     }
-    if teams::member(tx.vault.db()?, &room.chat, account, Tie::Excluded).await?.is_some() {
+    if teams::member(tx.vault.db()?, &room.chat, account, Tie::Excluded)?.is_some() {
         return Ok(());
     }
     if !rule.teams.is_empty() && how == MembershipState::Left {
-        return exclude(tx, room, account).await;
+        return exclude(tx, room, account);
     }
     // This device's list may be older than their arrival.
-    let recent =
-        teams::member(tx.vault.db()?, &room.chat, account, Tie::Vouched).await?.map(|member| member.team);
-    let member = known_team_of(tx, &rule, account).await?.or(recent).map(|team| TeamMember {
+    let recent = teams::member(tx.vault.db()?, &room.chat, account, Tie::Vouched)?.map(|member| member.team);
+    let member = known_team_of(tx, &rule, account)?.or(recent).map(|team| TeamMember {
         team,
         tie: Tie::Out,
         since: tx.now,
     });
-    Ok(teams::put_member(tx.vault.db()?, &room.chat, account, member.as_ref()).await?)
+    Ok(teams::put_member(tx.vault.db()?, &room.chat, account, member.as_ref())?)
 }
 
 /// Keeps the teams of a group from adding somebody again.
-pub(crate) async fn exclude(
-    tx: &mut ClientTx<'_>,
-    room: &RoomRow,
-    account: &AccountId,
-) -> Result<(), ClientError> {
-    let Some(rule) = teams::rule(tx.vault.db()?, &room.chat).await? else { return Ok(()) };
-    let tied = teams::members(tx.vault.db()?, &room.chat).await?.remove(account).map(|member| member.team);
+pub(crate) fn exclude(tx: &mut ClientTx<'_>, room: &RoomRow, account: &AccountId) -> Result<(), ClientError> {
+    let Some(rule) = teams::rule(tx.vault.db()?, &room.chat)? else { return Ok(()) };
+    let tied = teams::members(tx.vault.db()?, &room.chat)?.remove(account).map(|member| member.team);
     // No list has somebody who is suspended.
-    let home = tx.vault.account(account).await?.map(|chain| chain.home().clone());
+    let home = tx.vault.account(account)?.map(|chain| chain.home().clone());
     let of_home =
         rule.teams.iter().map(teams::key).find(|team| home.as_ref().is_none_or(|home| *home == team.0));
-    let Some(team) = known_team_of(tx, &rule, account).await?.or(tied).or(of_home) else { return Ok(()) };
+    let Some(team) = known_team_of(tx, &rule, account)?.or(tied).or(of_home) else { return Ok(()) };
     let member = TeamMember { team, tie: Tie::Excluded, since: tx.now };
-    Ok(teams::put_member(tx.vault.db()?, &room.chat, account, Some(&member)).await?)
+    Ok(teams::put_member(tx.vault.db()?, &room.chat, account, Some(&member))?)
 }
 
 /// Returns a followed team whose last known list has an account.
-async fn known_team_of(
+fn known_team_of(
     tx: &mut ClientTx<'_>,
     rule: &TeamRule,
     account: &AccountId,
 ) -> Result<Option<TeamKey>, VaultError> {
     for team in rule.teams.iter() {
-        let list = teams::known(tx.vault.db()?, &teams::key(team)).await?.list.and_then(|list| list.members);
+        let list = teams::known(tx.vault.db()?, &teams::key(team))?.list.and_then(|list| list.members);
         if list.is_some_and(|list| list.contains(account)) {
             return Ok(Some(teams::key(team)));
         }
@@ -367,16 +344,13 @@ async fn known_team_of(
 }
 
 /// Returns the members of a group with their relays, also those who have not arrived in a successor yet.
-pub(crate) async fn homes(
-    db: &mut SqliteConnection,
-    room: &RoomRow,
-) -> Result<BTreeMap<AccountId, Domain>, VaultError> {
-    let members = members::select(db, &room.current, Some(&room.chat)).await?;
+pub(crate) fn homes(db: &Connection, room: &RoomRow) -> Result<BTreeMap<AccountId, Domain>, VaultError> {
+    let members = members::select(db, &room.current, Some(&room.chat))?;
     Ok(members.into_iter().map(|member| (member.row.account, member.row.home)).collect())
 }
 
 /// Says in the chat who has joined with each team, or has left it.
-pub(crate) async fn report(
+pub(crate) fn report(
     tx: &mut ClientTx<'_>,
     room: &RoomRow,
     rule: &TeamRule,
@@ -385,19 +359,19 @@ pub(crate) async fn report(
 ) -> Result<(), ClientError> {
     for team in rule.teams.iter() {
         let Some([account, others @ ..]) = people.get(&teams::key(team)).map(Vec::as_slice) else { continue };
-        let (account, others, team) = (*account, others.len() as u64, name(tx, team).await?);
+        let (account, others, team) = (*account, others.len() as u64, name(tx, team)?);
         let notice = match tie {
             Tie::Left => ChatNotice::LeftTeam { account, others, team },
             _ => ChatNotice::JoinedWithTeam { account, others, team },
         };
-        room_events::put_notice(tx, &room.current, notice).await?;
+        room_events::put_notice(tx, &room.current, notice)?;
     }
     Ok(())
 }
 
 /// Returns the present name of a team, with its relay if that is another one.
-pub(crate) async fn name(tx: &mut ClientTx<'_>, team: &FollowedTeam) -> Result<String, VaultError> {
-    let known = teams::known(tx.vault.db()?, &teams::key(team)).await?.list;
+pub(crate) fn name(tx: &mut ClientTx<'_>, team: &FollowedTeam) -> Result<String, VaultError> {
+    let known = teams::known(tx.vault.db()?, &teams::key(team))?.list;
     let name = legible_line(known.as_ref().map_or(&team.name, |list| &list.team.name).as_str());
     Ok(if team.domain == tx.owner.alias.domain { name } else { format!("{name}@{}", team.domain) })
 }

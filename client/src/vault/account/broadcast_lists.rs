@@ -2,75 +2,69 @@
 //! room.
 
 use posthouse_spec::{Alias, Millis};
+use rusqlite::{Connection, Row, params};
 
 use crate::error::VaultError;
 use crate::model::broadcast_list::BroadcastList;
-use crate::vault::db::columns::{int, name};
-use crate::vault::db::sql::{self, SqliteConnection};
+use crate::vault::db::columns::{int, optional_name, text};
+use crate::vault::db::sql::Sql as _;
 
 /// Returns all lists by name, each with its people in the order in which they were added.
-pub(crate) async fn all(db: &mut SqliteConnection) -> Result<Vec<BroadcastList>, VaultError> {
-    let rows = sql::query(
-        "SELECT l.name AS list, p.alias AS alias FROM lists l LEFT JOIN list_people p ON p.list = l.name
-         ORDER BY l.name, p.rowid",
-    )
-    .fetch_all(db)
-    .await?;
+pub(crate) fn all(db: &Connection) -> Result<Vec<BroadcastList>, VaultError> {
     let mut lists: Vec<BroadcastList> = Vec::new();
-    for row in &rows {
-        let list: &str = row.try_get("list")?;
+    let take = |row: &Row<'_>| {
+        let list = text(row, "list")?;
         if lists.last().is_none_or(|last| last.name != list) {
             lists.push(BroadcastList { name: list.to_owned(), people: Vec::new() });
         }
-        if row.try_get::<Option<&str>, _>("alias")?.is_some()
+        if let Some(alias) = optional_name(row, "alias")?
             && let Some(last) = lists.last_mut()
         {
-            last.people.push(name(row, "alias")?);
+            last.people.push(alias);
         }
-    }
+        Ok(())
+    };
+    db.each(
+        "SELECT l.name AS list, p.alias AS alias FROM lists l LEFT JOIN list_people p ON p.list = l.name
+         ORDER BY l.name, p.rowid",
+        &[],
+        take,
+    )?;
     Ok(lists)
 }
 
-pub(crate) async fn insert(db: &mut SqliteConnection, list: &str, now: Millis) -> Result<(), VaultError> {
-    sql::query("INSERT INTO lists (name, created) VALUES (?, ?)")
-        .bind(list)
-        .bind(int(now.0))
-        .execute(db)
-        .await?;
+pub(crate) fn insert(db: &Connection, list: &str, now: Millis) -> Result<(), VaultError> {
+    db.run("INSERT INTO lists (name, created) VALUES (?, ?)", params![list, int(now.0)])?;
     Ok(())
 }
 
 /// Adds an alias to a list, if it is not on it.
-pub(crate) async fn add(db: &mut SqliteConnection, list: &str, alias: &Alias) -> Result<(), VaultError> {
-    sql::query("INSERT OR IGNORE INTO list_people (list, alias) VALUES (?, ?)")
-        .bind(list)
-        .bind(alias.to_string())
-        .execute(db)
-        .await?;
+pub(crate) fn add(db: &Connection, list: &str, alias: &Alias) -> Result<(), VaultError> {
+    db.run(
+        "INSERT OR IGNORE INTO list_people (list, alias) VALUES (?, ?)",
+        params![list, alias.to_string()],
+    )?;
     Ok(())
 }
 
 /// Removes an alias from a list. Returns `false` if it was not on it.
-pub(crate) async fn remove(db: &mut SqliteConnection, list: &str, alias: &Alias) -> Result<bool, VaultError> {
-    let done = sql::query("DELETE FROM list_people WHERE list = ? AND alias = ?")
-        .bind(list)
-        .bind(alias.to_string())
-        .execute(db)
-        .await?;
-    Ok(done.rows_affected() > 0)
+pub(crate) fn remove(db: &Connection, list: &str, alias: &Alias) -> Result<bool, VaultError> {
+    let done =
+        db.run("DELETE FROM list_people WHERE list = ? AND alias = ?", params![list, alias.to_string()])?;
+    Ok(done > 0)
 }
 
-pub(crate) async fn rename(db: &mut SqliteConnection, from: &str, to: &str) -> Result<(), VaultError> {
+pub(crate) fn rename(db: &Connection, from: &str, to: &str) -> Result<(), VaultError> {
     for sql in ["UPDATE lists SET name = ? WHERE name = ?", "UPDATE list_people SET list = ? WHERE list = ?"]
     {
-        sql::query(sql).bind(to).bind(from).execute(&mut *db).await?;
+        db.run(sql, params![to, from])?;
     }
     Ok(())
 }
 
-pub(crate) async fn delete(db: &mut SqliteConnection, list: &str) -> Result<(), VaultError> {
+pub(crate) fn delete(db: &Connection, list: &str) -> Result<(), VaultError> {
     for sql in ["DELETE FROM lists WHERE name = ?", "DELETE FROM list_people WHERE list = ?"] {
-        sql::query(sql).bind(list).execute(&mut *db).await?;
+        db.run(sql, params![list])?;
     }
     Ok(())
 }

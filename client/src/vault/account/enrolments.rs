@@ -4,11 +4,12 @@
 use posthouse_crypto::{SealSecret, SigningKey};
 use posthouse_spec::Alias;
 use posthouse_spec::account::DeviceKeys;
+use rusqlite::{Connection, Row, params};
 use zeroize::Zeroizing;
 
 use crate::error::VaultError;
 use crate::vault::db::columns::{id, name};
-use crate::vault::db::sql::{self, SqliteConnection};
+use crate::vault::db::sql::Sql as _;
 
 /// Private keys of a new device.
 pub(crate) struct NewDeviceKeys {
@@ -32,39 +33,33 @@ impl NewDeviceKeys {
 
 /// Returns the keys with which this vault joins the account of an alias: those of an interrupted
 /// attempt, or new ones.
-pub(crate) async fn begin(db: &mut SqliteConnection, alias: &Alias) -> Result<NewDeviceKeys, VaultError> {
-    let begun = sql::query("SELECT * FROM enrolments").fetch_optional(&mut *db).await?;
-    if let Some(row) = begun
-        && name::<Alias>(&row, "alias")? == *alias
-    {
+pub(crate) fn begin(db: &Connection, alias: &Alias) -> Result<NewDeviceKeys, VaultError> {
+    let read = |row: &Row<'_>| {
         let key =
-            |column: &str| id(&row, column, |bytes| bytes.try_into().ok().map(Zeroizing::<[u8; 32]>::new));
+            |column: &str| id(row, column, |bytes| bytes.try_into().ok().map(Zeroizing::<[u8; 32]>::new));
         let (device, seal) = (key("device_seed")?, key("seal_secret")?);
-        return Ok(NewDeviceKeys {
-            device: SigningKey::from_seed(&device),
-            seal: SealSecret::from_bytes(*seal),
-        });
+        Ok(NewDeviceKeys { device: SigningKey::from_seed(&device), seal: SealSecret::from_bytes(*seal) })
+    };
+    if let Some(keys) =
+        db.optional("SELECT * FROM enrolments WHERE alias = ?", params![alias.to_string()], read)?
+    {
+        return Ok(keys);
     }
     let keys = NewDeviceKeys::generate();
-    sql::query(
+    db.run(
         "INSERT OR REPLACE INTO enrolments (one, alias, device_seed, seal_secret) VALUES (1, ?, ?, ?)",
-    )
-    .bind(alias.to_string())
-    .bind(keys.device.seed().as_slice())
-    .bind(keys.seal.to_bytes().as_slice())
-    .execute(db)
-    .await?;
+        params![alias.to_string(), keys.device.seed().as_slice(), keys.seal.to_bytes().as_slice()],
+    )?;
     Ok(keys)
 }
 
 /// Returns the alias of an enrolment that has begun.
-pub(crate) async fn begun(db: &mut SqliteConnection) -> Result<Option<Alias>, VaultError> {
-    let row = sql::query("SELECT alias FROM enrolments").fetch_optional(db).await?;
-    row.map(|row| name(&row, "alias")).transpose()
+pub(crate) fn begun(db: &Connection) -> Result<Option<Alias>, VaultError> {
+    db.optional("SELECT alias FROM enrolments", &[], |row| name(row, "alias"))
 }
 
 /// Deletes the keys after the device has joined its account.
-pub(crate) async fn end(db: &mut SqliteConnection) -> Result<(), VaultError> {
-    sql::query("DELETE FROM enrolments").execute(db).await?;
+pub(crate) fn end(db: &Connection) -> Result<(), VaultError> {
+    db.run("DELETE FROM enrolments", &[])?;
     Ok(())
 }

@@ -1,21 +1,21 @@
 //! Table of the values that programs keep on this device.
 
-use crate::error::VaultError;
-use crate::vault::db::sql::{self, SqliteConnection};
+use rusqlite::{Connection, params};
 
-pub(crate) async fn find(db: &mut SqliteConnection, name: &str) -> Result<Option<String>, VaultError> {
-    let query = sql::query_scalar("SELECT value FROM local_values WHERE name = ?");
-    Ok(query.bind(name).fetch_optional(db).await?)
+use crate::error::VaultError;
+use crate::vault::db::sql::{Sql as _, first};
+
+pub(crate) fn find(db: &Connection, name: &str) -> Result<Option<String>, VaultError> {
+    db.optional("SELECT value FROM local_values WHERE name = ?", params![name], first)
 }
 
 /// Stores a value. An empty one is deleted.
-pub(crate) async fn put(db: &mut SqliteConnection, name: &str, value: &str) -> Result<(), VaultError> {
-    let query = match value {
-        "" => sql::query("DELETE FROM local_values WHERE name = ?").bind(name),
-        _ => sql::query("INSERT OR REPLACE INTO local_values (name, value) VALUES (?, ?)")
-            .bind(name)
-            .bind(value),
+pub(crate) fn put(db: &Connection, name: &str, value: &str) -> Result<(), VaultError> {
+    match value {
+        "" => db.run("DELETE FROM local_values WHERE name = ?", params![name])?,
+        _ => {
+            db.run("INSERT OR REPLACE INTO local_values (name, value) VALUES (?, ?)", params![name, value])?
+        }
     };
-    query.execute(db).await?;
     Ok(())
 }

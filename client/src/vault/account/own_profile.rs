@@ -3,6 +3,7 @@
 use posthouse_spec::client::http::Base64;
 use posthouse_spec::limits::MAX_LARGE_PICTURE;
 use posthouse_spec::{AccountId, Millis};
+use rusqlite::Connection;
 use serde::{Deserialize, Serialize};
 use sha2::{Digest as _, Sha256};
 
@@ -10,7 +11,6 @@ use super::records;
 use crate::error::VaultError;
 use crate::model::file::StoredFile;
 use crate::model::person::PersonProfile;
-use crate::vault::db::sql::SqliteConnection;
 use crate::vault::files::large_pictures::{self, LargePicture, PictureOwner};
 
 /// Name of the record with the profile.
@@ -40,52 +40,44 @@ pub(crate) fn has_record(name: &str) -> bool {
 }
 
 /// Returns the profile and the time of its last change.
-pub(crate) async fn find(db: &mut SqliteConnection) -> Result<Option<(Millis, PersonProfile)>, VaultError> {
-    let Some(record) = records::find(db, PROFILE).await? else { return Ok(None) };
+pub(crate) fn find(db: &Connection) -> Result<Option<(Millis, PersonProfile)>, VaultError> {
+    let Some(record) = records::find(db, PROFILE)? else { return Ok(None) };
     let profile = record.value.as_deref().map(serde_json::from_str).transpose().map_err(unreadable)?;
     Ok(profile.map(|profile| (record.time, profile)))
 }
 
 /// Changes the profile.
-pub(crate) async fn put(
-    db: &mut SqliteConnection,
-    profile: &PersonProfile,
-    now: Millis,
-) -> Result<(), VaultError> {
-    records::set(db, PROFILE, Some(serde_json::to_string(profile).map_err(unreadable)?), now).await
+pub(crate) fn put(db: &Connection, profile: &PersonProfile, now: Millis) -> Result<(), VaultError> {
+    records::set(db, PROFILE, Some(serde_json::to_string(profile).map_err(unreadable)?), now)
 }
 
 /// Returns the reference to the large version of the profile's picture.
-pub(crate) async fn large_picture(db: &mut SqliteConnection) -> Result<Option<StoredFile>, VaultError> {
-    let value = records::find(&mut *db, LARGE_PICTURE).await?.and_then(|record| record.value);
+pub(crate) fn large_picture(db: &Connection) -> Result<Option<StoredFile>, VaultError> {
+    let value = records::find(db, LARGE_PICTURE)?.and_then(|record| record.value);
     // A newer device may write another form. Then the small picture is used.
     let large = value.and_then(|value| serde_json::from_str::<LargeVersion>(&value).ok());
     let Some(large) = large else { return Ok(None) };
-    let small = find(db).await?.and_then(|(_, profile)| profile.picture);
+    let small = find(db)?.and_then(|(_, profile)| profile.picture);
     let is_current = small.is_some_and(|small| digest(&small) == large.of);
     Ok((is_current && large.file.size <= MAX_LARGE_PICTURE as u64).then_some(large.file))
 }
 
 /// Sets or deletes the large version of a picture.
-pub(crate) async fn put_large_picture(
-    db: &mut SqliteConnection,
+pub(crate) fn put_large_picture(
+    db: &Connection,
     account: AccountId,
     versions: Option<(&Base64, &LargePicture)>,
     now: Millis,
 ) -> Result<(), VaultError> {
-    large_pictures::replace(&mut *db, PictureOwner::Person(account), versions.map(|(_, large)| large), true)
-        .await?;
-    let Some((small, large)) = versions else { return records::clear(db, LARGE_PICTURE, now).await };
+    large_pictures::replace(db, PictureOwner::Person(account), versions.map(|(_, large)| large), true)?;
+    let Some((small, large)) = versions else { return records::clear(db, LARGE_PICTURE, now) };
     let value = LargeVersion { of: digest(small), file: large.file.clone() };
-    records::set(db, LARGE_PICTURE, Some(serde_json::to_string(&value).map_err(unreadable)?), now).await
+    records::set(db, LARGE_PICTURE, Some(serde_json::to_string(&value).map_err(unreadable)?), now)
 }
 
 /// Makes the table of large pictures follow records that come from another device. Returns whether that changes what the relay
 /// has to store.
-pub(crate) async fn follow_records(
-    db: &mut SqliteConnection,
-    account: AccountId,
-) -> Result<bool, VaultError> {
-    let large = large_picture(&mut *db).await?.map(|file| LargePicture { file, sealed: None });
-    large_pictures::replace(db, PictureOwner::Person(account), large.as_ref(), true).await
+pub(crate) fn follow_records(db: &Connection, account: AccountId) -> Result<bool, VaultError> {
+    let large = large_picture(db)?.map(|file| LargePicture { file, sealed: None });
+    large_pictures::replace(db, PictureOwner::Person(account), large.as_ref(), true)
 }

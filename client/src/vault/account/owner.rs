@@ -8,12 +8,13 @@ use posthouse_crypto::{Account, SealSecret, SigningKey};
 use posthouse_spec::account::{AliasBinding, AliasClaim, Chain};
 use posthouse_spec::cbor::{Cbor as _, List};
 use posthouse_spec::{AccountId, Alias, Incarnation, MailboxSeq, Millis, Number, PublicKey, Signed};
+use rusqlite::{Connection, Row, params};
 use zeroize::Zeroizing;
 
 use super::enrolments::NewDeviceKeys;
 use crate::error::VaultError;
 use crate::vault::db::columns::{cbor, id, int, name, number, optional_number};
-use crate::vault::db::sql::{self, SqliteConnection};
+use crate::vault::db::sql::{Sql as _, first};
 
 /// Account and device of this vault.
 pub(crate) struct Owner {
@@ -56,51 +57,53 @@ pub(crate) struct Positions {
 }
 
 /// Stores a new owner, before the relay knows the account.
-pub(crate) async fn insert(db: &mut SqliteConnection, owner: &Owner, now: Millis) -> Result<(), VaultError> {
+pub(crate) fn insert(db: &Connection, owner: &Owner, now: Millis) -> Result<(), VaultError> {
     let chain = chain_of(&owner.account.now())?;
-    sql::query(
+    db.run(
         "INSERT INTO owner (one, alias, relay_url, device_seed, seal_secret, recovery, chain, claim, incarnation, created)
          VALUES (1, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
-    )
-    .bind(owner.alias.to_string())
-    .bind(&owner.relay_url)
-    .bind(owner.device.seed().as_slice())
-    .bind(owner.seal.to_bytes().as_slice())
-    .bind(owner.recovery.as_ref().map(|words| words.as_str()))
-    .bind(chain.to_cbor())
-    .bind(owner.claim.to_cbor())
-    .bind(owner.incarnation.as_bytes().as_slice())
-    .bind(int(now.0))
-    .execute(db)
-    .await?;
+        params![
+            owner.alias.to_string(),
+            &owner.relay_url,
+            owner.device.seed().as_slice(),
+            owner.seal.to_bytes().as_slice(),
+            owner.recovery.as_ref().map(|words| words.as_str()),
+            chain.to_cbor(),
+            owner.claim.to_cbor(),
+            owner.incarnation.as_bytes(),
+            int(now.0),
+        ],
+    )?;
     Ok(())
 }
 
 /// Returns the owner, if there is one.
-pub(crate) async fn load(db: &mut SqliteConnection) -> Result<Option<Owner>, VaultError> {
-    let Some(row) = sql::query("SELECT * FROM owner").fetch_optional(db).await? else { return Ok(None) };
-    let key = |column: &str| -> Result<Zeroizing<[u8; 32]>, VaultError> {
-        id(&row, column, |bytes| bytes.try_into().ok().map(Zeroizing::new))
+pub(crate) fn load(db: &Connection) -> Result<Option<Owner>, VaultError> {
+    let read = |row: &Row<'_>| {
+        let key = |column: &str| -> Result<Zeroizing<[u8; 32]>, VaultError> {
+            id(row, column, |bytes| bytes.try_into().ok().map(Zeroizing::new))
+        };
+        let chain: Chain = cbor(row, "chain")?;
+        let account = Account::validate(&chain)
+            .map_err(|fault| VaultError::Content(format!("the own chain: {fault}")))?;
+        let (device_seed, seal_secret) = (key("device_seed")?, key("seal_secret")?);
+        Ok(Owner {
+            alias: name(row, "alias")?,
+            relay_url: row.get("relay_url")?,
+            device: SigningKey::from_seed(&device_seed),
+            seal: SealSecret::from_bytes(*seal_secret),
+            recovery: row.get::<_, Option<String>>("recovery")?.map(Zeroizing::new),
+            account: OwnAccount::new(account),
+            claim: cbor(row, "claim")?,
+            incarnation: id(row, "incarnation", Incarnation::from_slice)?,
+            registered: optional_number(row, "registered")?.map(Millis),
+            restored: optional_number(row, "restored")?.map(Millis),
+            revoked: optional_number(row, "revoked")?.map(Millis),
+            rolled_back: optional_number(row, "rolled_back")?.map(Millis),
+            deleted: optional_number(row, "deleted")?.map(Millis),
+        })
     };
-    let chain: Chain = cbor(&row, "chain")?;
-    let account =
-        Account::validate(&chain).map_err(|fault| VaultError::Content(format!("the own chain: {fault}")))?;
-    let (device_seed, seal_secret) = (key("device_seed")?, key("seal_secret")?);
-    Ok(Some(Owner {
-        alias: name(&row, "alias")?,
-        relay_url: row.try_get("relay_url")?,
-        device: SigningKey::from_seed(&device_seed),
-        seal: SealSecret::from_bytes(*seal_secret),
-        recovery: row.try_get::<Option<String>, _>("recovery")?.map(Zeroizing::new),
-        account: OwnAccount::new(account),
-        claim: cbor(&row, "claim")?,
-        incarnation: id(&row, "incarnation", Incarnation::from_slice)?,
-        registered: optional_number(&row, "registered")?.map(Millis),
-        restored: optional_number(&row, "restored")?.map(Millis),
-        revoked: optional_number(&row, "revoked")?.map(Millis),
-        rolled_back: optional_number(&row, "rolled_back")?.map(Millis),
-        deleted: optional_number(&row, "deleted")?.map(Millis),
-    }))
+    db.optional("SELECT * FROM owner", &[], read)
 }
 
 /// Returns the chain of an account as it is stored and sent.
@@ -110,128 +113,118 @@ pub(crate) fn chain_of(account: &Account) -> Result<Chain, VaultError> {
 }
 
 /// Stores the account's chain after it has grown.
-pub(crate) async fn set_chain(db: &mut SqliteConnection, account: &Account) -> Result<(), VaultError> {
-    sql::query("UPDATE owner SET chain = ?").bind(chain_of(account)?.to_cbor()).execute(db).await?;
+pub(crate) fn set_chain(db: &Connection, account: &Account) -> Result<(), VaultError> {
+    db.run("UPDATE owner SET chain = ?", params![chain_of(account)?.to_cbor()])?;
     Ok(())
 }
 
 /// Turns the vault into that of a new device of the account. The numbering starts again.
-pub(crate) async fn enrol(
-    db: &mut SqliteConnection,
+pub(crate) fn enrol(
+    db: &Connection,
     keys: &NewDeviceKeys,
     account: &Account,
     now: Millis,
 ) -> Result<(), VaultError> {
-    sql::query(
+    db.run(
         "UPDATE owner SET device_seed = ?, seal_secret = ?, chain = ?, incarnation = ?, last_number = 0, cursor = 0,
-             recovery = NULL, registered = ?, restored = NULL, revoked = NULL, rolled_back = NULL, deleted = NULL",
-    )
-    .bind(keys.device.seed().as_slice())
-    .bind(keys.seal.to_bytes().as_slice())
-    .bind(chain_of(account)?.to_cbor())
-    .bind(rand::random::<[u8; 16]>().as_slice())
-    .bind(int(now.0))
-    .execute(db)
-    .await?;
+         recovery = NULL, registered = ?, restored = NULL, revoked = NULL, rolled_back = NULL, deleted = NULL",
+        params![
+            keys.device.seed().as_slice(),
+            keys.seal.to_bytes().as_slice(),
+            chain_of(account)?.to_cbor(),
+            rand::random::<[u8; 16]>().as_slice(),
+            int(now.0),
+        ],
+    )?;
     Ok(())
 }
 
 /// Records that the relay reported this device as revoked.
-pub(crate) async fn set_revoked(db: &mut SqliteConnection, now: Millis) -> Result<(), VaultError> {
-    sql::query("UPDATE owner SET revoked = coalesce(revoked, ?)").bind(int(now.0)).execute(db).await?;
+pub(crate) fn set_revoked(db: &Connection, now: Millis) -> Result<(), VaultError> {
+    db.run("UPDATE owner SET revoked = coalesce(revoked, ?)", params![int(now.0)])?;
     Ok(())
 }
 
 /// Records the time at which the account was deleted, as reported by the relay.
-pub(crate) async fn set_deleted(db: &mut SqliteConnection, at: Millis) -> Result<(), VaultError> {
-    sql::query("UPDATE owner SET deleted = ?").bind(int(at.0)).execute(db).await?;
+pub(crate) fn set_deleted(db: &Connection, at: Millis) -> Result<(), VaultError> {
+    db.run("UPDATE owner SET deleted = ?", params![int(at.0)])?;
     Ok(())
 }
 
 /// Records that the account was deleted, if the relay does not say when.
-pub(crate) async fn found_deleted(db: &mut SqliteConnection, now: Millis) -> Result<(), VaultError> {
-    sql::query("UPDATE owner SET deleted = coalesce(deleted, ?)").bind(int(now.0)).execute(db).await?;
+pub(crate) fn found_deleted(db: &Connection, now: Millis) -> Result<(), VaultError> {
+    db.run("UPDATE owner SET deleted = coalesce(deleted, ?)", params![int(now.0)])?;
     Ok(())
 }
 
 /// Records that the relay reported this vault as an older copy of itself.
-pub(crate) async fn set_rolled_back(db: &mut SqliteConnection, now: Millis) -> Result<(), VaultError> {
-    sql::query("UPDATE owner SET rolled_back = coalesce(rolled_back, ?)")
-        .bind(int(now.0))
-        .execute(db)
-        .await?;
+pub(crate) fn set_rolled_back(db: &Connection, now: Millis) -> Result<(), VaultError> {
+    db.run("UPDATE owner SET rolled_back = coalesce(rolled_back, ?)", params![int(now.0)])?;
     Ok(())
 }
 
 /// Records that the relay confirmed the registration.
-pub(crate) async fn confirm(
-    db: &mut SqliteConnection,
+pub(crate) fn confirm(
+    db: &Connection,
     binding: &Signed<AliasBinding>,
     now: Millis,
 ) -> Result<(), VaultError> {
-    sql::query("UPDATE owner SET binding = ?, registered = ?")
-        .bind(binding.to_cbor())
-        .bind(int(now.0))
-        .execute(db)
-        .await?;
+    db.run("UPDATE owner SET binding = ?, registered = ?", params![binding.to_cbor(), int(now.0)])?;
     Ok(())
 }
 
 /// Stores a new binding of the alias by the relay.
-pub(crate) async fn bind_again(
-    db: &mut SqliteConnection,
+pub(crate) fn bind_again(
+    db: &Connection,
     claim: &Signed<AliasClaim>,
     binding: &Signed<AliasBinding>,
 ) -> Result<(), VaultError> {
-    sql::query("UPDATE owner SET claim = ?, binding = ?")
-        .bind(claim.to_cbor())
-        .bind(binding.to_cbor())
-        .execute(db)
-        .await?;
+    db.run("UPDATE owner SET claim = ?, binding = ?", params![claim.to_cbor(), binding.to_cbor()])?;
     Ok(())
 }
 
 /// Checks whether the user has not seen the whole recovery code yet.
-pub(crate) async fn has_recovery(db: &mut SqliteConnection) -> Result<bool, VaultError> {
+pub(crate) fn has_recovery(db: &Connection) -> Result<bool, VaultError> {
     let text = "SELECT EXISTS (SELECT 1 FROM owner WHERE recovery IS NOT NULL)";
-    Ok(sql::query_scalar(text).fetch_one(db).await?)
+    db.one(text, &[], first)
 }
 
 /// Deletes a registration that the relay refused for good.
-pub(crate) async fn forget(db: &mut SqliteConnection) -> Result<(), VaultError> {
-    sql::query("DELETE FROM owner WHERE registered IS NULL").execute(db).await?;
+pub(crate) fn forget(db: &Connection) -> Result<(), VaultError> {
+    db.run("DELETE FROM owner WHERE registered IS NULL", &[])?;
     Ok(())
 }
 
-pub(crate) async fn set_relay_url(db: &mut SqliteConnection, url: &str) -> Result<(), VaultError> {
-    sql::query("UPDATE owner SET relay_url = ?").bind(url).execute(db).await?;
+pub(crate) fn set_relay_url(db: &Connection, url: &str) -> Result<(), VaultError> {
+    db.run("UPDATE owner SET relay_url = ?", params![url])?;
     Ok(())
 }
 
 /// Deletes the recovery code after the user has seen it.
-pub(crate) async fn erase_recovery(db: &mut SqliteConnection) -> Result<(), VaultError> {
-    sql::query("UPDATE owner SET recovery = NULL").execute(db).await?;
+pub(crate) fn erase_recovery(db: &Connection) -> Result<(), VaultError> {
+    db.run("UPDATE owner SET recovery = NULL", &[])?;
     Ok(())
 }
 
 /// Returns the positions in the streams to and from the relay.
-pub(crate) async fn positions(db: &mut SqliteConnection) -> Result<Positions, VaultError> {
-    let row = sql::query("SELECT last_number, cursor FROM owner").fetch_one(db).await?;
-    Ok(Positions {
-        last_number: Number(number(&row, "last_number")?),
-        cursor: MailboxSeq(number(&row, "cursor")?),
+pub(crate) fn positions(db: &Connection) -> Result<Positions, VaultError> {
+    db.one("SELECT last_number, cursor FROM owner", &[], |row| {
+        Ok(Positions {
+            last_number: Number(number(row, "last_number")?),
+            cursor: MailboxSeq(number(row, "cursor")?),
+        })
     })
 }
 
 /// Records that all items up to a mailbox position are stored in the vault.
-pub(crate) async fn set_cursor(db: &mut SqliteConnection, cursor: MailboxSeq) -> Result<(), VaultError> {
-    sql::query("UPDATE owner SET cursor = ?").bind(int(cursor.0)).execute(db).await?;
+pub(crate) fn set_cursor(db: &Connection, cursor: MailboxSeq) -> Result<(), VaultError> {
+    db.run("UPDATE owner SET cursor = ?", params![int(cursor.0)])?;
     Ok(())
 }
 
 /// Stores the last number that was given to a message to the relay.
-pub(crate) async fn set_last_number(db: &mut SqliteConnection, last: Number) -> Result<(), VaultError> {
-    sql::query("UPDATE owner SET last_number = ?").bind(int(last.0)).execute(db).await?;
+pub(crate) fn set_last_number(db: &Connection, last: Number) -> Result<(), VaultError> {
+    db.run("UPDATE owner SET last_number = ?", params![int(last.0)])?;
     Ok(())
 }
 
@@ -268,14 +261,11 @@ impl OwnAccount {
 }
 
 /// Returns this account, if the alias is its own.
-pub(crate) async fn account_of(
-    db: &mut SqliteConnection,
-    alias: &Alias,
-) -> Result<Option<AccountId>, VaultError> {
-    let is_own = sql::query_scalar("SELECT EXISTS (SELECT 1 FROM owner WHERE alias = ?)");
-    let is_own: bool = is_own.bind(alias.to_string()).fetch_one(&mut *db).await?;
+pub(crate) fn account_of(db: &Connection, alias: &Alias) -> Result<Option<AccountId>, VaultError> {
+    let is_own: bool =
+        db.one("SELECT EXISTS (SELECT 1 FROM owner WHERE alias = ?)", params![alias.to_string()], first)?;
     if !is_own {
         return Ok(None);
     }
-    Ok(load(db).await?.map(|owner| owner.account.id()))
+    Ok(load(db)?.map(|owner| owner.account.id()))
 }

@@ -47,10 +47,11 @@
 //! otherwise.
 
 use posthouse_spec::{AccountId, MessageId, Millis};
+use rusqlite::{Connection, Row, params};
 
 use crate::error::VaultError;
 use crate::vault::db::columns::{int, number};
-use crate::vault::db::sql::{self, SqliteConnection, SqliteRow};
+use crate::vault::db::sql::Sql as _;
 
 /// Name of the record by which colleagues have to ask like everybody else.
 pub(crate) const ASK_COLLEAGUES: &str = "ask-colleagues";
@@ -64,9 +65,9 @@ pub(crate) struct Record {
     pub(crate) value: Option<String>,
 }
 
-fn read(row: &SqliteRow) -> Result<Record, VaultError> {
-    let (name, time) = (row.try_get("name")?, Millis(number(row, "time")?));
-    Ok(Record { name, time, value: row.try_get("value")? })
+fn read(row: &Row<'_>) -> Result<Record, VaultError> {
+    let (name, time) = (row.get("name")?, Millis(number(row, "time")?));
+    Ok(Record { name, time, value: row.get("value")? })
 }
 
 /// Returns the name of the record that marks an account's safety number as compared.
@@ -81,83 +82,67 @@ pub(crate) fn expiry(message: &MessageId) -> String {
 
 /// Removes the records of messages that expired before a time. There is one for each message, so
 /// they must not stay for ever.
-pub(crate) async fn forget_expired(db: &mut SqliteConnection, before: Millis) -> Result<(), VaultError> {
-    sql::query("DELETE FROM records WHERE name GLOB 'expiry/*' AND CAST(value AS INTEGER) < ?")
-        .bind(int(before.0))
-        .execute(db)
-        .await?;
+pub(crate) fn forget_expired(db: &Connection, before: Millis) -> Result<(), VaultError> {
+    db.run(
+        "DELETE FROM records WHERE name GLOB 'expiry/*' AND CAST(value AS INTEGER) < ?",
+        params![int(before.0)],
+    )?;
     Ok(())
 }
 
 /// Returns a record, even if it was deleted.
-pub(crate) async fn find(db: &mut SqliteConnection, name: &str) -> Result<Option<Record>, VaultError> {
-    let row = sql::query("SELECT * FROM records WHERE name = ?").bind(name).fetch_optional(db).await?;
-    row.map(|row| read(&row)).transpose()
+pub(crate) fn find(db: &Connection, name: &str) -> Result<Option<Record>, VaultError> {
+    db.optional("SELECT * FROM records WHERE name = ?", params![name], read)
 }
 
 /// Returns the records with a value whose names begin with a prefix.
-pub(crate) async fn beginning_with(
-    db: &mut SqliteConnection,
-    prefix: &str,
-) -> Result<Vec<Record>, VaultError> {
-    let rows = sql::query("SELECT * FROM records WHERE name > ?1 AND name < ?1 || '~' AND value IS NOT NULL");
-    rows.bind(prefix).fetch_all(db).await?.iter().map(read).collect()
+pub(crate) fn beginning_with(db: &Connection, prefix: &str) -> Result<Vec<Record>, VaultError> {
+    db.all(
+        "SELECT * FROM records WHERE name > ?1 AND name < ?1 || '~' AND value IS NOT NULL",
+        params![prefix],
+        read,
+    )
 }
 
 /// Stores a record of another device, if it is newer than the stored one. Returns whether it is.
-pub(crate) async fn merge(db: &mut SqliteConnection, record: &Record) -> Result<bool, VaultError> {
-    put(db, record, true).await
+pub(crate) fn merge(db: &Connection, record: &Record) -> Result<bool, VaultError> {
+    put(db, record, true)
 }
 
-async fn put(db: &mut SqliteConnection, record: &Record, told: bool) -> Result<bool, VaultError> {
-    let done = sql::query(
+fn put(db: &Connection, record: &Record, told: bool) -> Result<bool, VaultError> {
+    let done = db.run(
         "INSERT INTO records (name, time, value, told) VALUES (?, ?, ?, ?)
          ON CONFLICT (name) DO UPDATE SET time = excluded.time, value = excluded.value, told = excluded.told
              WHERE (excluded.time, coalesce(excluded.value, '')) > (time, coalesce(value, ''))",
-    )
-    .bind(&record.name)
-    .bind(int(record.time.0))
-    .bind(&record.value)
-    .bind(told)
-    .execute(db)
-    .await?;
-    Ok(done.rows_affected() > 0)
+        params![&record.name, int(record.time.0), &record.value, told],
+    )?;
+    Ok(done > 0)
 }
 
 /// Changes a record on this device.
-pub(crate) async fn set(
-    db: &mut SqliteConnection,
-    name: &str,
-    value: Option<String>,
-    now: Millis,
-) -> Result<(), VaultError> {
-    let before = find(&mut *db, name).await?;
+pub(crate) fn set(db: &Connection, name: &str, value: Option<String>, now: Millis) -> Result<(), VaultError> {
+    let before = find(db, name)?;
     let time = before.map_or(now, |before| now.max(Millis(before.time.0 + 1)));
-    put(db, &Record { name: name.to_owned(), time, value }, false).await.map(drop)
+    put(db, &Record { name: name.to_owned(), time, value }, false).map(drop)
 }
 
 /// Raises a numeric record that never decreases.
-pub(crate) async fn raise(
-    db: &mut SqliteConnection,
-    name: &str,
-    value: u64,
-    now: Millis,
-) -> Result<(), VaultError> {
-    let before = find(&mut *db, name).await?.and_then(|record| record.value?.parse::<u64>().ok());
-    if before >= Some(value) { Ok(()) } else { set(db, name, Some(value.to_string()), now).await }
+pub(crate) fn raise(db: &Connection, name: &str, value: u64, now: Millis) -> Result<(), VaultError> {
+    let before = find(db, name)?.and_then(|record| record.value?.parse::<u64>().ok());
+    if before >= Some(value) { Ok(()) } else { set(db, name, Some(value.to_string()), now) }
 }
 
 /// Deletes a record's value, if it has one.
-pub(crate) async fn clear(db: &mut SqliteConnection, name: &str, now: Millis) -> Result<(), VaultError> {
-    match find(&mut *db, name).await? {
-        Some(Record { value: Some(_), .. }) => set(db, name, None, now).await,
+pub(crate) fn clear(db: &Connection, name: &str, now: Millis) -> Result<(), VaultError> {
+    match find(db, name)? {
+        Some(Record { value: Some(_), .. }) => set(db, name, None, now),
         _ => Ok(()),
     }
 }
 
 /// Updates the records that mirror other tables.
-pub(crate) async fn mirror(db: &mut SqliteConnection, now: Millis) -> Result<(), VaultError> {
-    sql::query(
+pub(crate) fn mirror(db: &Connection, now: Millis) -> Result<(), VaultError> {
+    db.run(
         "WITH standing (name, value) AS (
              SELECT 'contact/' || lower(hex(c.account)), json_array(c.consent, coalesce(b.blocked, 0))
                  FROM contacts c LEFT JOIN blocks b ON b.account = c.account
@@ -172,43 +157,34 @@ pub(crate) async fn mirror(db: &mut SqliteConnection, now: Millis) -> Result<(),
              SELECT name, ?, value FROM standing s
              WHERE NOT EXISTS (SELECT 1 FROM records r WHERE r.name = s.name AND r.value = s.value)
          ON CONFLICT (name) DO UPDATE SET time = max(excluded.time, time + 1), value = excluded.value, told = 0",
-    )
-    .bind(int(now.0))
-    .execute(&mut *db)
-    .await?;
-    sql::query(
+        params![int(now.0)],
+    )?;
+    db.run(
         "UPDATE records SET time = max(?, time + 1), value = NULL, told = 0
          WHERE value IS NOT NULL AND (
              (name LIKE 'retention/%' AND NOT EXISTS (SELECT 1 FROM retention WHERE conversation = unhex(substr(records.name, 11))))
              OR (name LIKE 'list/%' AND NOT EXISTS (SELECT 1 FROM lists l WHERE l.name = substr(records.name, 6))))",
-    )
-    .bind(int(now.0))
-    .execute(db)
-    .await?;
+        params![int(now.0)],
+    )?;
     Ok(())
 }
 
 /// Returns records that the account's other devices do not have yet.
-pub(crate) async fn unsynced(db: &mut SqliteConnection, limit: usize) -> Result<Vec<Record>, VaultError> {
-    let rows = sql::query("SELECT * FROM records WHERE told = 0 ORDER BY name LIMIT +?")
-        .bind(int(limit as u64))
-        .fetch_all(db)
-        .await?;
-    rows.iter().map(read).collect()
+pub(crate) fn unsynced(db: &Connection, limit: usize) -> Result<Vec<Record>, VaultError> {
+    db.all("SELECT * FROM records WHERE told = 0 ORDER BY name LIMIT +?", params![int(limit as u64)], read)
 }
 
 /// Marks a record as sent to the other devices.
-pub(crate) async fn set_synced(db: &mut SqliteConnection, record: &Record) -> Result<(), VaultError> {
-    sql::query("UPDATE records SET told = 1 WHERE name = ? AND time = ?")
-        .bind(&record.name)
-        .bind(int(record.time.0))
-        .execute(db)
-        .await?;
+pub(crate) fn set_synced(db: &Connection, record: &Record) -> Result<(), VaultError> {
+    db.run(
+        "UPDATE records SET told = 1 WHERE name = ? AND time = ?",
+        params![&record.name, int(record.time.0)],
+    )?;
     Ok(())
 }
 
 /// Marks all records as not sent, because a new device has joined.
-pub(crate) async fn mark_all_unsynced(db: &mut SqliteConnection) -> Result<(), VaultError> {
-    sql::query("UPDATE records SET told = 0").execute(db).await?;
+pub(crate) fn mark_all_unsynced(db: &Connection) -> Result<(), VaultError> {
+    db.run("UPDATE records SET told = 0", &[])?;
     Ok(())
 }

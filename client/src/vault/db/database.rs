@@ -8,8 +8,8 @@ use sha2::{Digest as _, Sha384};
 use zeroize::Zeroizing;
 
 use super::file::file_error;
+use super::handle::Database;
 use super::key::VaultKey;
-use super::sql::SqliteConnection;
 use super::system;
 use crate::error::{ClientError, VaultError};
 
@@ -91,7 +91,7 @@ const PRAGMAS: [(&str, &str); 6] = [
 ];
 
 /// Opens the database, and creates it before if `create` is set.
-pub(crate) async fn open(path: &Path, key: &VaultKey, create: bool) -> Result<SqliteConnection, VaultError> {
+pub(crate) async fn open(path: &Path, key: &VaultKey, create: bool) -> Result<Database, VaultError> {
     if create {
         system::create(path).map_err(file_error("make", path))?;
     }
@@ -101,7 +101,7 @@ pub(crate) async fn open(path: &Path, key: &VaultKey, create: bool) -> Result<Sq
     })
 }
 
-async fn connect(path: &Path, key: &VaultKey) -> Result<SqliteConnection, VaultError> {
+async fn connect(path: &Path, key: &VaultKey) -> Result<Database, VaultError> {
     // In this form the key is not taken for a password.
     let set_key =
         Zeroizing::new(["PRAGMA key = \"x'", &Zeroizing::new(hex::encode(key.as_slice())), "'\""].concat());
@@ -115,9 +115,9 @@ async fn connect(path: &Path, key: &VaultKey) -> Result<SqliteConnection, VaultE
         connection.pragma_update(None, name, value)?;
     }
     connection.set_prepared_statement_cache_capacity(STATEMENTS);
-    let (mut connection, path) = (SqliteConnection::from(connection), path.to_owned());
-    connection.blocking(move |db| migrate(db, &path)).await?;
-    Ok(connection)
+    let (mut database, path) = (Database::from(connection), path.to_owned());
+    database.blocking(move |db| migrate(db, &path)).await?;
+    Ok(database)
 }
 
 fn migrate(connection: &mut Connection, path: &Path) -> Result<(), VaultError> {

@@ -2,10 +2,11 @@
 //! intended.
 
 use posthouse_spec::Millis;
+use rusqlite::{Connection, params};
 
 use super::columns::int;
 use crate::error::VaultError;
-use crate::vault::db::sql::{self, SqliteConnection};
+use crate::vault::db::sql::Sql as _;
 
 /// Maximum duration of most deadlines, milliseconds: a minute.
 const LONGEST_MS: u64 = 60 * 1_000;
@@ -16,19 +17,14 @@ pub(crate) const LONGEST_CHANGE_MS: u64 = 60 * 60 * 1_000;
 const LONGEST_RENEWAL_MS: u64 = 24 * 60 * 60 * 1_000;
 
 /// Shortens deadlines that are further away than their maximum, because another clock set them.
-pub(crate) async fn clamp(db: &mut SqliteConnection, now: Millis) -> Result<(), VaultError> {
-    sql::query("UPDATE changes SET due = 0 WHERE due > ?1 + max(?2, min(?1 - created, ?3))")
-        .bind(int(now.0))
-        .bind(int(LONGEST_MS))
-        .bind(int(LONGEST_CHANGE_MS))
-        .execute(&mut *db)
-        .await?;
+pub(crate) fn clamp(db: &Connection, now: Millis) -> Result<(), VaultError> {
+    db.run(
+        "UPDATE changes SET due = 0 WHERE due > ?1 + max(?2, min(?1 - created, ?3))",
+        params![int(now.0), int(LONGEST_MS), int(LONGEST_CHANGE_MS)],
+    )?;
     for sql in ["UPDATE leavings SET due = 0 WHERE due > ?", "UPDATE commits SET again = 0 WHERE again > ?"] {
-        sql::query(sql).bind(int(now.after(LONGEST_MS).0)).execute(&mut *db).await?;
+        db.run(sql, params![int(now.after(LONGEST_MS).0)])?;
     }
-    sql::query("UPDATE renewals SET due = ?1 WHERE due > ?1")
-        .bind(int(now.after(LONGEST_RENEWAL_MS).0))
-        .execute(db)
-        .await?;
+    db.run("UPDATE renewals SET due = ?1 WHERE due > ?1", params![int(now.after(LONGEST_RENEWAL_MS).0)])?;
     Ok(())
 }

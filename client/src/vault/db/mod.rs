@@ -5,6 +5,7 @@ pub(crate) mod columns;
 pub(crate) mod database;
 pub(crate) mod deadlines;
 pub(crate) mod file;
+pub(crate) mod handle;
 pub(crate) mod header;
 pub(crate) mod key;
 pub(crate) mod mls;

@@ -4,15 +4,17 @@
 use std::path::PathBuf;
 
 use posthouse_runtime::fs;
+use rusqlite::Connection;
 
+use super::handle::Database;
 use super::key::VaultKey;
 use super::{database, file};
 use crate::error::VaultError;
-use crate::vault::db::sql::{self, SqliteConnection};
+use crate::vault::db::sql::Sql as _;
 
 /// An empty vault without a profile.
 pub(crate) struct Scratch {
-    connection: SqliteConnection,
+    database: Database,
     folder: Folder,
 }
 
@@ -33,21 +35,21 @@ impl Scratch {
         let folder = Folder(fs::temp_dir().join(name));
         file::make_dir(&folder.0)?;
         let key = VaultKey::new(rand::random());
-        let mut connection = database::open(&folder.0.join("vault.db"), &key, true).await?;
+        let mut database = database::open(&folder.0.join("vault.db"), &key, true).await?;
         // One transaction that is never committed: nothing here must be durable, and waiting for
         // the disk is slow.
-        sql::query("BEGIN").execute(&mut connection).await?;
-        Ok(Self { connection, folder })
+        database.connection()?.run("BEGIN", &[])?;
+        Ok(Self { database, folder })
     }
 
-    pub(crate) fn db(&mut self) -> &mut SqliteConnection {
-        &mut self.connection
+    pub(crate) fn db(&mut self) -> Result<&mut Connection, VaultError> {
+        self.database.connection()
     }
 
     /// Closes and deletes the vault.
     pub(crate) async fn close(self) -> Result<(), VaultError> {
-        let Self { connection, folder } = self;
-        connection.close().await?;
+        let Self { mut database, folder } = self;
+        database.close().await?;
         drop(folder);
         Ok(())
     }

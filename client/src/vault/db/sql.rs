@@ -1,14 +1,10 @@
-//! Statements and their rows. A statement runs in the caller's thread: most take less time than a hand-over to another one.
+//! Runs cached statements on a rusqlite connection.
+//!
+//! A statement runs in the caller's thread, because most take less time than a hand-over to another thread. Long work goes through
+//! [`Database::blocking`](super::handle::Database::blocking).
 
-use std::borrow::Cow;
-use std::collections::BTreeMap;
-use std::sync::Arc;
-
-use parking_lot::Mutex;
-use posthouse_runtime::task::pause;
-use rusqlite::fallible_iterator::FallibleIterator as _;
-pub(crate) use rusqlite::types::Value;
-use rusqlite::{Batch, Connection, Error, Result, Statement};
+use rusqlite::types::FromSql;
+use rusqlite::{Connection, Error, Row, ToSql};
 
 use crate::error::VaultError;
 
@@ -18,350 +14,138 @@ thread_local! {
     pub(crate) static STEPS: std::cell::Cell<i64> = const { std::cell::Cell::new(0) };
 }
 
-/// A connection.
-pub(crate) struct SqliteConnection(Arc<Mutex<Shared>>);
+/// The parameters of a statement, as `rusqlite::params!` makes them.
+pub(crate) type Params<'a> = &'a [&'a dyn ToSql];
 
-/// The columns of constant statements, by the address and length of their text.
-type ColumnNames = BTreeMap<(usize, usize), Arc<[String]>>;
+/// Statements that are prepared once and cached. Each method fails if the number of parameters is wrong.
+pub(crate) trait Sql {
+    /// Runs a statement that returns no rows. Returns the number of changed rows.
+    fn run(&self, sql: &str, params: Params<'_>) -> Result<u64, VaultError>;
 
-struct Shared {
-    columns: ColumnNames,
-    /// `None` after it was closed.
-    connection: Option<Connection>,
-    /// Counts the uses. Blocking work whose caller was cancelled must not begin after a later statement.
-    turn: u64,
-}
+    /// Runs an `INSERT`, and returns the row id if a row was added. `RETURNING` would cost a temporary table.
+    fn insert(&self, sql: &str, params: Params<'_>) -> Result<Option<u64>, VaultError>;
 
-impl Shared {
-    fn next_turn(&mut self) -> Result<&mut Connection> {
-        self.turn += 1;
-        self.connection.as_mut().ok_or(Error::InvalidQuery)
-    }
-}
+    /// Passes at most `limit` rows to `take`. This is not generic, so that it is compiled once.
+    fn visit(&self, sql: &str, params: Params<'_>, limit: usize, take: Take<'_>) -> Result<(), VaultError>;
 
-impl From<Connection> for SqliteConnection {
-    fn from(connection: Connection) -> Self {
-        Self(Arc::new(Mutex::new(Shared {
-            columns: ColumnNames::new(),
-            connection: Some(connection),
-            turn: 0,
-        })))
-    }
-}
-
-impl SqliteConnection {
-    /// Runs work that takes long or waits for the disk, in a thread for blocking work.
-    pub(crate) async fn blocking(
-        &mut self,
-        work: impl FnOnce(&mut Connection) -> Result<(), VaultError> + Send + 'static,
-    ) -> Result<(), VaultError> {
-        self.in_thread(|shared| work(shared.next_turn()?)).await
-    }
-
-    pub(crate) async fn close(mut self) -> Result<(), VaultError> {
-        self.in_thread(|shared| {
-            shared.connection.take().map_or(Ok(()), Connection::close).map_err(|(_, error)| error.into())
-        })
-        .await
-    }
-
-    async fn in_thread(
-        &mut self,
-        work: impl FnOnce(&mut Shared) -> Result<(), VaultError> + Send + 'static,
-    ) -> Result<(), VaultError> {
-        self.0.lock().next_turn()?;
-        let (shared, turn) = (Arc::clone(&self.0), self.0.lock().turn);
-        let done = crate::blocking::run(move || {
-            let mut shared = shared.lock();
-            if shared.turn == turn { work(&mut shared) } else { Ok(()) }
-        });
-        done.await.map_err(|error| VaultError::Sql(error.to_string()))?
-    }
-}
-
-impl Drop for SqliteConnection {
-    /// Waits for blocking work. It would crash if it ran while the process exits, when SQLCipher has freed its memory.
-    fn drop(&mut self) {
-        self.0.lock().connection = None;
-    }
-}
-
-/// A statement that is built from texts of this program.
-pub(crate) struct AssertSqlSafe(pub(crate) String);
-
-impl From<AssertSqlSafe> for Cow<'static, str> {
-    fn from(sql: AssertSqlSafe) -> Self {
-        sql.0.into()
-    }
-}
-
-pub(crate) fn query(sql: impl Into<Cow<'static, str>>) -> Query<SqliteRow> {
-    Query::new(sql.into(), Ok)
-}
-
-/// Returns a query for the first column.
-pub(crate) fn query_scalar<T: for<'a> Decode<'a>>(sql: &'static str) -> Query<T> {
-    Query::new(sql.into(), |row| row.try_get(0))
-}
-
-/// Returns a query for the first two columns.
-pub(crate) fn query_as<A: for<'a> Decode<'a>, B: for<'a> Decode<'a>>(sql: &'static str) -> Query<(A, B)> {
-    Query::new(sql.into(), |row| Ok((row.try_get(0)?, row.try_get(1)?)))
-}
-
-pub(crate) struct Query<T> {
-    call: Call,
-    convert: fn(SqliteRow) -> Result<T>,
-}
-
-/// What a query has without its type, so that it is compiled once.
-struct Call {
-    sql: Cow<'static, str>,
-    values: Vec<Value>,
-    is_kept: bool,
-}
-
-/// What a statement has changed.
-pub(crate) struct Changes {
-    rows: u64,
-    last_row: i64,
-}
-
-impl Changes {
-    pub(crate) fn rows_affected(&self) -> u64 {
-        self.rows
-    }
-
-    /// Returns the number of the row that an `INSERT` has added. `RETURNING` would cost a temporary table.
-    pub(crate) fn new_row(&self) -> Option<u64> {
-        (self.rows > 0).then_some(self.last_row.unsigned_abs())
-    }
-}
-
-impl<T> Query<T> {
-    fn new(sql: Cow<'static, str>, convert: fn(SqliteRow) -> Result<T>) -> Self {
-        Self { call: Call { sql, values: Vec::new(), is_kept: true }, convert }
-    }
-
-    pub(crate) fn bind(mut self, value: impl Encode) -> Self {
-        self.call.values.push(value.encode());
-        self
-    }
-
-    /// Says whether the prepared statement is kept. Only a text that is not kept may have several statements.
-    pub(crate) fn persistent(mut self, is_kept: bool) -> Self {
-        self.call.is_kept = is_kept;
-        self
-    }
-
-    pub(crate) async fn execute(self, db: &mut SqliteConnection) -> Result<Changes> {
-        self.call.run(db, usize::MAX).await?;
-        let mut shared = db.0.lock();
-        let db = shared.next_turn()?;
-        Ok(Changes { rows: db.changes(), last_row: db.last_insert_rowid() })
-    }
-
-    pub(crate) async fn fetch_all(self, db: &mut SqliteConnection) -> Result<Vec<T>> {
-        self.call.run(db, usize::MAX).await?.into_iter().map(self.convert).collect()
-    }
-
-    pub(crate) async fn fetch_optional(self, db: &mut SqliteConnection) -> Result<Option<T>> {
-        self.call.run(db, 1).await?.pop().map(self.convert).transpose()
-    }
-
-    pub(crate) async fn fetch_one(self, db: &mut SqliteConnection) -> Result<T> {
-        self.fetch_optional(db).await?.ok_or(Error::QueryReturnedNoRows)
-    }
-}
-
-impl Call {
-    async fn run(self, db: &mut SqliteConnection, max_rows: usize) -> Result<Vec<SqliteRow>> {
-        pause().await;
-        let mut shared = db.0.lock();
-        shared.next_turn()?;
-        let Shared { connection: Some(db), columns, .. } = &mut *shared else {
-            return Err(Error::InvalidQuery);
-        };
-        if self.is_kept {
-            return self.step(&mut *db.prepare_cached(&self.sql)?, max_rows, columns);
-        }
-        let rows = Batch::new(db, &self.sql)
-            .map(|mut statement| self.step(&mut statement, max_rows, columns))
-            .last()?;
-        Ok(rows.unwrap_or_default())
-    }
-
-    fn names(&self, statement: &Statement<'_>, known: &mut ColumnNames) -> Arc<[String]> {
-        let read = || statement.column_names().into_iter().map(String::from).collect();
-        match self.sql {
-            Cow::Borrowed(sql) if self.is_kept => {
-                Arc::clone(known.entry((sql.as_ptr().addr(), sql.len())).or_insert_with(read))
-            }
-            _ => read(),
-        }
-    }
-
-    fn step(
+    /// Passes each row to `take`.
+    fn each(
         &self,
-        statement: &mut Statement<'_>,
-        max_rows: usize,
-        known: &mut ColumnNames,
-    ) -> Result<Vec<SqliteRow>> {
-        for (number, value) in (1..=statement.parameter_count()).zip(&self.values) {
-            statement.raw_bind_parameter(number, value)?;
-        }
-        let (mut rows, mut found) = (statement.raw_query(), Vec::<SqliteRow>::new());
-        while found.len() < max_rows
-            && let Some(row) = rows.next()?
-        {
-            let names = match found.first() {
-                Some(first) => Arc::clone(&first.names),
-                None => self.names(row.as_ref(), known),
-            };
-            let values = (0..names.len()).map(|at| row.get(at)).collect::<Result<_>>()?;
-            found.push(SqliteRow { names, values });
+        sql: &str,
+        params: Params<'_>,
+        mut take: impl FnMut(&Row<'_>) -> Result<(), VaultError>,
+    ) -> Result<(), VaultError> {
+        self.visit(sql, params, usize::MAX, &mut take)
+    }
+
+    /// Reads all rows.
+    fn all<T>(
+        &self,
+        sql: &str,
+        params: Params<'_>,
+        mut read: impl FnMut(&Row<'_>) -> Result<T, VaultError>,
+    ) -> Result<Vec<T>, VaultError> {
+        let mut all = Vec::new();
+        self.each(sql, params, |row| read(row).map(|value| all.push(value)))?;
+        Ok(all)
+    }
+
+    /// Reads all rows into a set or a map.
+    fn collect<T, C: FromIterator<T>>(
+        &self,
+        sql: &str,
+        params: Params<'_>,
+        read: impl FnMut(&Row<'_>) -> Result<T, VaultError>,
+    ) -> Result<C, VaultError> {
+        self.all(sql, params, read).map(C::from_iter)
+    }
+
+    /// Reads the first row, if there is one.
+    fn optional<T>(
+        &self,
+        sql: &str,
+        params: Params<'_>,
+        mut read: impl FnMut(&Row<'_>) -> Result<T, VaultError>,
+    ) -> Result<Option<T>, VaultError> {
+        let mut found = None;
+        self.visit(sql, params, 1, &mut |row| read(row).map(|value| found = Some(value)))?;
+        Ok(found)
+    }
+
+    /// Reads the first row, which must exist.
+    fn one<T>(
+        &self,
+        sql: &str,
+        params: Params<'_>,
+        read: impl FnMut(&Row<'_>) -> Result<T, VaultError>,
+    ) -> Result<T, VaultError> {
+        Ok(self.optional(sql, params, read)?.ok_or(Error::QueryReturnedNoRows)?)
+    }
+
+    /// Checks whether a query returns a row.
+    fn exists(&self, sql: &str, params: Params<'_>) -> Result<bool, VaultError> {
+        Ok(self.optional(sql, params, |_| Ok(()))?.is_some())
+    }
+}
+
+type Take<'a> = &'a mut dyn FnMut(&Row<'_>) -> Result<(), VaultError>;
+
+impl Sql for Connection {
+    fn run(&self, sql: &str, params: Params<'_>) -> Result<u64, VaultError> {
+        self.visit(sql, params, usize::MAX, &mut |_| Ok(()))?;
+        Ok(self.changes())
+    }
+
+    fn insert(&self, sql: &str, params: Params<'_>) -> Result<Option<u64>, VaultError> {
+        Ok((self.run(sql, params)? > 0).then(|| self.last_insert_rowid().unsigned_abs()))
+    }
+
+    fn visit(&self, sql: &str, params: Params<'_>, limit: usize, take: Take<'_>) -> Result<(), VaultError> {
+        let mut statement = self.prepare_cached(sql)?;
+        let mut rows = statement.query(params)?;
+        for _ in 0..limit {
+            let Some(row) = rows.next()? else { break };
+            take(row)?;
         }
         #[cfg(test)]
         {
             drop(rows);
             STEPS.set(STEPS.get() + i64::from(statement.reset_status(rusqlite::StatementStatus::VmStep)));
         }
-        Ok(found)
+        Ok(())
     }
 }
 
-pub(crate) struct SqliteRow {
-    names: Arc<[String]>,
-    values: Vec<Value>,
-}
-
-impl SqliteRow {
-    pub(crate) fn try_get<'a, T: Decode<'a>, C: Column>(&'a self, column: C) -> Result<T> {
-        let at = column.position(self)?;
-        T::decode(&self.values[at]).ok_or_else(|| self.wrong_type(at))
-    }
-
-    pub(crate) fn value(&self, column: impl Column) -> Result<&Value> {
-        Ok(&self.values[column.position(self)?])
-    }
-
-    fn wrong_type(&self, at: usize) -> Error {
-        Error::InvalidColumnType(at, self.names[at].clone(), self.values[at].data_type())
-    }
-}
-
-/// The number or the name of a column.
-pub(crate) trait Column {
-    fn position(&self, row: &SqliteRow) -> Result<usize>;
-}
-
-impl Column for usize {
-    fn position(&self, row: &SqliteRow) -> Result<usize> {
-        if *self < row.values.len() { Ok(*self) } else { Err(Error::InvalidColumnIndex(*self)) }
-    }
-}
-
-impl Column for &str {
-    /// Of two columns with one name, the last counts.
-    fn position(&self, row: &SqliteRow) -> Result<usize> {
-        row.names
-            .iter()
-            .rposition(|name| name == self)
-            .ok_or_else(|| Error::InvalidColumnName((*self).to_owned()))
-    }
-}
-
-/// A type that a column can be read as. Without an `Option`, `NULL` is zero or empty.
-pub(crate) trait Decode<'a>: Sized {
-    fn decode(value: &'a Value) -> Option<Self>;
-}
-
-macro_rules! decode {
-    ($($type:ty { $($pattern:pat => $result:expr),+ })+) => {$(
-        impl<'a> Decode<'a> for $type {
-            fn decode(value: &'a Value) -> Option<Self> {
-                match value {
-                    Value::Null => Some(Self::default()),
-                    $($pattern => $result,)+
-                    _ => None,
-                }
-            }
-        }
-    )+};
-}
-
-decode! {
-    bool { Value::Integer(number) => Some(*number != 0) }
-    i64 { Value::Integer(number) => Some(*number) }
-    u32 { Value::Integer(number) => (*number).try_into().ok() }
-    u16 { Value::Integer(number) => (*number).try_into().ok() }
-    u8 { Value::Integer(number) => (*number).try_into().ok() }
-    &'a str { Value::Text(text) => Some(text) }
-    String { Value::Text(text) => Some(text.clone()) }
-    &'a [u8] { Value::Blob(bytes) => Some(bytes), Value::Text(text) => Some(text.as_bytes()) }
-    Vec<u8> { Value::Blob(bytes) => Some(bytes.clone()), Value::Text(text) => Some(text.clone().into_bytes()) }
-}
-
-impl<'a, T: Decode<'a>> Decode<'a> for Option<T> {
-    fn decode(value: &'a Value) -> Option<Self> {
-        if matches!(value, Value::Null) { Some(None) } else { T::decode(value).map(Some) }
-    }
-}
-
-/// A type that can be bound.
-pub(crate) trait Encode {
-    fn encode(&self) -> Value;
-}
-
-macro_rules! encode {
-    ($($type:ty),+) => {$(
-        impl Encode for $type {
-            fn encode(&self) -> Value {
-                Value::from(self.to_owned())
-            }
-        }
-    )+};
-}
-
-encode!(bool, i64, i32, u32, u16, u8, str, String, [u8], Vec<u8>);
-
-impl Encode for Cow<'_, str> {
-    fn encode(&self) -> Value {
-        str::encode(self)
-    }
-}
-
-impl<T: Encode> Encode for Option<T> {
-    fn encode(&self) -> Value {
-        self.as_ref().map_or(Value::Null, T::encode)
-    }
-}
-
-impl<T: Encode + ?Sized> Encode for &T {
-    fn encode(&self) -> Value {
-        T::encode(self)
-    }
+/// Reads the first column of a row. `NULL` is an error, unless `T` is an `Option`.
+pub(crate) fn first<T: FromSql>(row: &Row<'_>) -> Result<T, VaultError> {
+    Ok(row.get(0)?)
 }
 
 #[cfg(test)]
 mod tests {
-    use futures::FutureExt as _;
+    use rusqlite::params;
 
     use super::*;
+    use crate::vault::db::columns::{number, text};
 
     #[test]
-    fn a_cancelled_commit_does_not_commit_the_next_transaction() {
-        let runtime = tokio::runtime::Builder::new_current_thread().max_blocking_threads(1).build().unwrap();
-        runtime.block_on(async {
-            let mut db = SqliteConnection::from(Connection::open_in_memory().unwrap());
-            let (release, released) = std::sync::mpsc::channel::<()>();
-            assert!(crate::blocking::run(move || released.recv()).now_or_never().is_none());
-            query("BEGIN").execute(&mut db).await.unwrap();
-            assert!(db.blocking(|db| Ok(db.execute_batch("COMMIT")?)).now_or_never().is_none());
-            query("ROLLBACK; BEGIN").persistent(false).execute(&mut db).await.unwrap();
-            drop(release);
-            crate::blocking::run(|| ()).await.unwrap();
-            query("ROLLBACK").execute(&mut db).await.expect("the transaction is still open");
-        });
+    fn a_wrong_number_of_parameters_is_an_error() {
+        let db = Connection::open_in_memory().unwrap();
+        let sum = |params| db.one("SELECT ? + ?", params, first::<i64>);
+        assert_eq!(sum(params![1, 2]).unwrap(), 3);
+        for params in [params![1], params![1, 2, 3], &[]] {
+            let error = sum(params).unwrap_err().to_string();
+            assert!(error.contains("Wrong number of parameters"), "{error}");
+        }
+    }
+
+    #[test]
+    fn null_is_read_only_as_an_option() {
+        let db = Connection::open_in_memory().unwrap();
+        let null = "SELECT NULL AS value";
+        assert_eq!(db.one(null, &[], first::<Option<i64>>).unwrap(), None);
+        assert!(db.one(null, &[], first::<bool>).is_err());
+        assert!(db.one(null, &[], |row| number(row, "value")).is_err());
+        assert!(db.one(null, &[], |row| text(row, "value").map(str::to_owned)).is_err());
     }
 }

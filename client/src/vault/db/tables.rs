@@ -5,9 +5,12 @@
 //! restored vault becomes a new device of the account. Every table must be in [`BACKUP_TABLES`] or `EXCLUDED_TABLES`,
 //! which a test checks.
 
+use rusqlite::types::Value;
+use rusqlite::{Connection, Row, params, params_from_iter};
+
 use crate::error::VaultError;
 use crate::vault::db::cell::Cell;
-use crate::vault::db::sql::{self, AssertSqlSafe, SqliteConnection, SqliteRow, Value};
+use crate::vault::db::sql::{Sql as _, first};
 
 /// A table that is copied.
 pub(crate) struct Table {
@@ -252,18 +255,16 @@ pub(crate) struct NumberedRow {
 
 impl Table {
     /// Returns the columns that are copied, as this version of the vault defines them.
-    pub(crate) async fn columns(&self, db: &mut SqliteConnection) -> Result<Vec<String>, VaultError> {
-        let all: Vec<String> = sql::query_scalar("SELECT name FROM pragma_table_info(?) ORDER BY cid")
-            .bind(self.name)
-            .fetch_all(db)
-            .await?;
+    pub(crate) fn columns(&self, db: &Connection) -> Result<Vec<String>, VaultError> {
+        let all: Vec<String> =
+            db.all("SELECT name FROM pragma_table_info(?) ORDER BY cid", params![self.name], first)?;
         Ok(all.into_iter().filter(|column| !self.except.contains(&column.as_str())).collect())
     }
 
     /// Returns the rows after a row id. `columns` are some of [`Table::columns`].
-    pub(crate) async fn rows(
+    pub(crate) fn rows(
         &self,
-        db: &mut SqliteConnection,
+        db: &Connection,
         columns: &[String],
         after: Option<i64>,
         limit: u32,
@@ -274,15 +275,13 @@ impl Table {
             self.name
         );
         // The names of tables and columns come from this program.
-        let rows =
-            sql::query(AssertSqlSafe(sql)).bind(after.unwrap_or(i64::MIN)).bind(limit).fetch_all(db).await?;
-        numbered_rows(&rows, columns)
+        db.all(&sql, params![after.unwrap_or(i64::MIN), limit], numbered_row)
     }
 
     /// Returns the rows between two row ids that fulfil an SQL condition, the last one first.
-    pub(crate) async fn rows_between(
+    pub(crate) fn rows_between(
         &self,
-        db: &mut SqliteConnection,
+        db: &Connection,
         columns: &[String],
         condition: &'static str,
         (above, below): (i64, i64),
@@ -294,14 +293,13 @@ impl Table {
              WHERE rowid > ?1 AND rowid < ?2 AND {condition} ORDER BY rowid DESC LIMIT +?3",
             self.name
         );
-        let rows = sql::query(AssertSqlSafe(sql)).bind(above).bind(below).bind(limit).fetch_all(db).await?;
-        numbered_rows(&rows, columns)
+        db.all(&sql, params![above, below, limit], numbered_row)
     }
 
     /// Inserts a row. `columns` are some of [`Table::columns`]. Omitted columns get new values.
-    pub(crate) async fn insert(
+    pub(crate) fn insert(
         &self,
-        db: &mut SqliteConnection,
+        db: &Connection,
         columns: &[String],
         mut cells: Vec<Cell>,
         clash: OnConflict,
@@ -338,16 +336,7 @@ impl Table {
         };
         let or = if clash == OnConflict::Stays { "OR IGNORE " } else { "" };
         let sql = format!("INSERT {or}INTO {} ({names}) {rows}", self.name);
-        let mut query = sql::query(AssertSqlSafe(sql));
-        for cell in cells {
-            query = match cell {
-                Cell::Null => query.bind(None::<i64>),
-                Cell::Int(value) => query.bind(value),
-                Cell::Text(value) => query.bind(value),
-                Cell::Blob(value) => query.bind(value),
-            };
-        }
-        query.execute(db).await?;
+        db.prepare_cached(&sql)?.execute(params_from_iter(cells.into_iter().map(value)))?;
         Ok(())
     }
 }
@@ -363,13 +352,18 @@ fn free_local_id(local: usize, sent: usize) -> String {
     )
 }
 
-fn numbered_rows(rows: &[SqliteRow], columns: &[String]) -> Result<Vec<NumberedRow>, VaultError> {
-    rows.iter()
-        .map(|row| {
-            let cells = (1..=columns.len()).map(|at| cell(row, at)).collect::<Result<_, _>>()?;
-            Ok(NumberedRow { place: row.try_get("place")?, cells })
-        })
-        .collect()
+fn numbered_row(row: &Row<'_>) -> Result<NumberedRow, VaultError> {
+    let cells = (1..row.as_ref().column_count()).map(|at| cell(row, at)).collect::<Result<_, _>>()?;
+    Ok(NumberedRow { place: row.get(0)?, cells })
+}
+
+fn value(cell: Cell) -> Value {
+    match cell {
+        Cell::Null => Value::Null,
+        Cell::Int(number) => Value::Integer(number),
+        Cell::Text(text) => Value::Text(text),
+        Cell::Blob(bytes) => Value::Blob(bytes),
+    }
 }
 
 /// Returns the keys for a new device of the account.
@@ -385,8 +379,8 @@ fn quoted(columns: &[String]) -> String {
     columns.iter().map(|column| format!("\"{column}\"")).collect::<Vec<_>>().join(", ")
 }
 
-fn cell(row: &SqliteRow, at: usize) -> Result<Cell, VaultError> {
-    Ok(match row.value(at)?.clone() {
+fn cell(row: &Row<'_>, at: usize) -> Result<Cell, VaultError> {
+    Ok(match row.get(at)? {
         Value::Null => Cell::Null,
         Value::Integer(number) => Cell::Int(number),
         Value::Text(text) => Cell::Text(text),
@@ -398,106 +392,95 @@ fn cell(row: &SqliteRow, at: usize) -> Result<Cell, VaultError> {
 /// Turns the vault into that of a new device of the account: deletes ratchets, keys, and everything
 /// that was in transit with them. Messages that may not have arrived are queued again, and the
 /// rooms wait until a member adds the new device.
-pub(crate) async fn reset_device(
-    db: &mut SqliteConnection,
-    now: posthouse_spec::Millis,
-) -> Result<(), VaultError> {
-    reset(db, &[], now).await
+pub(crate) fn reset_device(db: &Connection, now: posthouse_spec::Millis) -> Result<(), VaultError> {
+    reset(db, &[], now)
 }
 
 /// Does the same for a move to another relay. A group that is being created stays, and gets a successor.
-pub(crate) async fn reset_for_move(
-    db: &mut SqliteConnection,
+pub(crate) fn reset_for_move(
+    db: &Connection,
     is_same_device: bool,
     now: posthouse_spec::Millis,
 ) -> Result<(), VaultError> {
-    sql::query("UPDATE rooms SET state = 'active' WHERE state = 'founding' AND kind NOT IN (1, 4) OR room IN (SELECT room FROM healing)").execute(&mut *db).await?;
-    reset(db, &[GROUP_TABLES, if is_same_device { COUNT_TABLES } else { &[] }].concat(), now).await
+    db.run(
+        "UPDATE rooms SET state = 'active' WHERE state = 'founding' AND kind NOT IN (1, 4) OR room IN (SELECT room FROM healing)",
+        &[],
+    )?;
+    reset(db, &[GROUP_TABLES, if is_same_device { COUNT_TABLES } else { &[] }].concat(), now)
 }
 
-async fn reset(
-    db: &mut SqliteConnection,
-    kept: &[&str],
-    now: posthouse_spec::Millis,
-) -> Result<(), VaultError> {
-    sql::query(
+fn reset(db: &Connection, kept: &[&str], now: posthouse_spec::Millis) -> Result<(), VaultError> {
+    db.run(
         "INSERT OR IGNORE INTO intents (local, alias)
          SELECT local, coalesce(to_alias, '') FROM messages WHERE local IN (SELECT local FROM outbox)",
-    )
-    .execute(&mut *db)
-    .await?;
-    sql::query(
+        &[],
+    )?;
+    db.run(
         "UPDATE messages SET state = 'queued', number = NULL WHERE local IN (SELECT local FROM outbox)",
-    )
-    .execute(&mut *db)
-    .await?;
+        &[],
+    )?;
     for table in DEVICE_TABLES {
         if kept.contains(table) {
             continue;
         }
-        sql::query(AssertSqlSafe(format!("DELETE FROM {table}"))).execute(&mut *db).await?;
+        db.run(&format!("DELETE FROM {table}"), &[])?;
     }
-    sql::query("DELETE FROM rooms WHERE state = 'founding'").execute(&mut *db).await?;
-    await_rooms_behind(db, 0, now).await
+    db.run("DELETE FROM rooms WHERE state = 'founding'", &[])?;
+    await_rooms_behind(db, 0, now)
 }
 
 /// Returns the row id of the newest room.
-pub(crate) async fn last_room(db: &mut SqliteConnection) -> Result<i64, VaultError> {
-    Ok(sql::query_scalar("SELECT coalesce(max(rowid), 0) FROM rooms").fetch_one(db).await?)
+pub(crate) fn last_room(db: &Connection) -> Result<i64, VaultError> {
+    db.one("SELECT coalesce(max(rowid), 0) FROM rooms", &[], first)
 }
 
 /// Marks the rooms after a row id as waiting, until a member adds this device. They came from
 /// another device.
-pub(crate) async fn await_rooms_behind(
-    db: &mut SqliteConnection,
+pub(crate) fn await_rooms_behind(
+    db: &Connection,
     row: i64,
     now: posthouse_spec::Millis,
 ) -> Result<(), VaultError> {
-    sql::query(
+    db.run(
         "UPDATE rooms SET state = 'broken',
              reason = CASE WHEN state = 'active' OR awaited IS NOT NULL THEN 'waiting for a member to let this device in' ELSE reason END,
              awaited = CASE WHEN state = 'active' OR awaited IS NOT NULL THEN ? END
          WHERE state IN ('active', 'broken') AND rowid > ?",
-    )
-    .bind(super::columns::int(now.after(AWAITED_MS).0))
-    .bind(row)
-    .execute(db)
-    .await?;
+        params![super::columns::int(now.after(AWAITED_MS).0), row],
+    )?;
     Ok(())
 }
 
 /// Adjusts the tables after a restore: messages in transit have failed, and this device is in no
 /// room.
-pub(crate) async fn settle(db: &mut SqliteConnection, now: posthouse_spec::Millis) -> Result<(), VaultError> {
-    sql::query(
+pub(crate) fn settle(db: &Connection, now: posthouse_spec::Millis) -> Result<(), VaultError> {
+    db.run(
         "UPDATE messages SET state = 'failed', reason = 'it had not been sent when the backup was made: send it again'
          WHERE state IN ('queued', 'sealed')",
-    )
-    .execute(&mut *db)
-    .await?;
-    sql::query(
+        &[],
+    )?;
+    db.run(
         "UPDATE rooms SET state = 'broken', awaited = 0, reason = 'restored from a backup: this device is not in it yet'
          WHERE state IN ('founding', 'active')",
-    )
-    .execute(&mut *db)
-    .await?;
+        &[],
+    )?;
     // Postponed messages are restored as if they waited for a chain.
     let want = "INSERT OR IGNORE INTO wanted_chains (account, home) SELECT account, home FROM unattributed";
-    sql::query(want).execute(&mut *db).await?;
+    db.run(want, &[])?;
     // An invite link may have been revoked since the backup. Other devices send those that are still valid.
-    sql::query("DELETE FROM records WHERE name GLOB 'invite/*'").execute(&mut *db).await?;
-    sql::query("UPDATE owner SET restored = ?").bind(super::columns::int(now.0)).execute(db).await?;
+    db.run("DELETE FROM records WHERE name GLOB 'invite/*'", &[])?;
+    db.run("UPDATE owner SET restored = ?", params![super::columns::int(now.0)])?;
     Ok(())
 }
 
 /// Returns the number of rows of each table.
-pub(crate) async fn sizes(db: &mut SqliteConnection) -> Result<Vec<(String, i64)>, VaultError> {
-    let names =
-        sql::query_scalar::<String>("SELECT name FROM sqlite_schema WHERE type = 'table' AND rootpage > 0");
+pub(crate) fn sizes(db: &Connection) -> Result<Vec<(String, i64)>, VaultError> {
     let mut sizes = Vec::new();
-    for name in names.fetch_all(db).await? {
-        let count = sql::query(AssertSqlSafe(format!("SELECT count(*) FROM {name}"))).persistent(false);
-        sizes.push((name, count.fetch_one(db).await?.try_get(0)?));
+    for name in
+        db.all("SELECT name FROM sqlite_schema WHERE type = 'table' AND rootpage > 0", &[], first::<String>)?
+    {
+        let rows = db.one(&format!("SELECT count(*) FROM {name}"), &[], first)?;
+        sizes.push((name, rows));
     }
     Ok(sizes)
 }

@@ -2,42 +2,38 @@
 
 use posthouse_spec::content::LeftOut;
 use posthouse_spec::{AccountId, Millis, RoomId};
+use rusqlite::{Connection, Row, params};
 
 use crate::error::VaultError;
 use crate::vault::db::columns::{id, int, number};
-use crate::vault::db::sql::{self, SqliteConnection, SqliteRow};
+use crate::vault::db::sql::Sql as _;
 
-pub(crate) async fn put(
-    db: &mut SqliteConnection,
-    room: &RoomId,
-    member: &LeftOut,
-) -> Result<(), VaultError> {
-    let query = sql::query("INSERT OR REPLACE INTO left_out VALUES (?, ?, ?)");
-    let query = query.bind(room.as_bytes().as_slice()).bind(member.account.as_bytes().as_slice());
-    query.bind(int(member.time.0)).execute(db).await?;
+pub(crate) fn put(db: &Connection, room: &RoomId, member: &LeftOut) -> Result<(), VaultError> {
+    db.run(
+        "INSERT OR REPLACE INTO left_out VALUES (?, ?, ?)",
+        params![room.as_bytes(), member.account.as_bytes(), int(member.time.0)],
+    )?;
     Ok(())
 }
 
 /// Returns the members of a room who were left out in any room of its group.
-pub(crate) async fn among_members(
-    db: &mut SqliteConnection,
-    room: &RoomId,
-) -> Result<Vec<LeftOut>, VaultError> {
-    let query = sql::query(
-        "SELECT l.account, max(l.time) AS time FROM rooms r CROSS JOIN left_out l USING (room)
-             CROSS JOIN members m ON m.room = ?1 AND m.account = l.account
-         WHERE r.conversation = (SELECT conversation FROM rooms WHERE room = ?1) GROUP BY l.account",
-    );
-    let read = |row: &SqliteRow| {
+pub(crate) fn among_members(db: &Connection, room: &RoomId) -> Result<Vec<LeftOut>, VaultError> {
+    let read = |row: &Row<'_>| {
         Ok(LeftOut {
             account: id(row, "account", AccountId::from_slice)?,
             time: Millis(number(row, "time")?),
         })
     };
-    query.bind(room.as_bytes().as_slice()).fetch_all(db).await?.iter().map(read).collect()
+    db.all(
+        "SELECT l.account, max(l.time) AS time FROM rooms r CROSS JOIN left_out l USING (room)
+             CROSS JOIN members m ON m.room = ?1 AND m.account = l.account
+         WHERE r.conversation = (SELECT conversation FROM rooms WHERE room = ?1) GROUP BY l.account",
+        params![room.as_bytes()],
+        read,
+    )
 }
 
-pub(crate) async fn remove_before(db: &mut SqliteConnection, time: Millis) -> Result<(), VaultError> {
-    sql::query("DELETE FROM left_out WHERE time < ?").bind(int(time.0)).execute(db).await?;
+pub(crate) fn remove_before(db: &Connection, time: Millis) -> Result<(), VaultError> {
+    db.run("DELETE FROM left_out WHERE time < ?", params![int(time.0)])?;
     Ok(())
 }

@@ -4,12 +4,13 @@ use std::fmt;
 
 use posthouse_spec::cbor::Cbor as _;
 use posthouse_spec::{AccountId, Alias, MessageId, Millis, RoomId};
+use rusqlite::{Connection, params};
 
 use crate::error::VaultError;
 use crate::model::body::{Expiry, Mentions, MessageBody};
 use crate::model::message::Conversation;
 use crate::vault::db::columns::{int, json_column, number};
-use crate::vault::db::sql::{self, SqliteConnection};
+use crate::vault::db::sql::Sql as _;
 use crate::vault::messages::order;
 use crate::vault::people::former_aliases;
 
@@ -42,9 +43,9 @@ impl From<&Conversation> for To {
 
 impl To {
     /// Returns the current alias of the person.
-    pub(super) async fn alias(&self, db: &mut SqliteConnection) -> Result<Option<String>, VaultError> {
+    pub(super) fn alias(&self, db: &Connection) -> Result<Option<String>, VaultError> {
         Ok(match self {
-            Self::Person(alias) => Some(former_aliases::resolve(db, alias).await?.to_string()),
+            Self::Person(alias) => Some(former_aliases::resolve(db, alias)?.to_string()),
             Self::Room(_) => None,
         })
     }
@@ -58,39 +59,39 @@ impl To {
 }
 
 /// Stores an outgoing message; one to the own alias as a [note](crate::vault::messages::notes). Returns its local number.
-pub(crate) async fn insert(
-    db: &mut SqliteConnection,
+pub(crate) fn insert(
+    db: &Connection,
     to: &To,
     author: &AccountId,
     body: &MessageBody,
     now: Millis,
 ) -> Result<u64, VaultError> {
-    let alias = to.alias(db).await?;
+    let alias = to.alias(db)?;
     let timer = match body.expiry {
         Some(Expiry::AfterReading(seconds)) => Some(seconds),
         _ => None,
     };
-    let row = sql::query(
+    let local = db.one(
         "INSERT INTO messages (to_alias, peer, room, account, outgoing, sent, text, state, about, mentions, details, timer)
          VALUES (?1, iif(?1 = (SELECT alias FROM owner), ?3, (SELECT account FROM contacts WHERE alias = ?1)),
              iif(?1 = (SELECT alias FROM owner), ?3, coalesce((SELECT chat FROM rooms WHERE room = ?2), ?2)),
              ?3, 1, ?4, ?5, 'queued', ?6, ?7, ?8, ?9)
          RETURNING local",
-    )
-    .bind(alias)
-    .bind(to.room())
-    .bind(author.as_bytes().as_slice())
-    .bind(int(now.0))
-    .bind(&body.text)
-    .bind(body.in_reply_to.as_ref().map(|id| id.as_bytes().as_slice()))
-    .bind((!body.mentions.is_empty()).then(|| body.mentions.to_cbor()))
-    .bind(json_column(&body.details)?)
-    .bind(timer.map(int))
-    .fetch_one(&mut *db)
-    .await?;
-    let local = number(&row, "local")?;
-    let written = order::written(&mut *db, local, now).await?;
-    order::put(db, local, written, None).await?;
+        params![
+            alias,
+            to.room(),
+            author.as_bytes(),
+            int(now.0),
+            &body.text,
+            body.in_reply_to.as_ref().map(|id| id.as_bytes().as_slice()),
+            (!body.mentions.is_empty()).then(|| body.mentions.to_cbor()),
+            json_column(&body.details)?,
+            timer.map(int),
+        ],
+        |row| number(row, "local"),
+    )?;
+    let written = order::written(db, local, now)?;
+    order::put(db, local, written, None)?;
     Ok(local)
 }
 
@@ -109,45 +110,39 @@ pub(crate) struct Outgoing<'a> {
 }
 
 /// Stores an outgoing mark, which no history shows. Returns its local number.
-pub(crate) async fn insert_mark(
-    db: &mut SqliteConnection,
-    mark: &Outgoing<'_>,
-    now: Millis,
-) -> Result<u64, VaultError> {
-    let alias = mark.to.alias(db).await?;
-    let row = sql::query(
+pub(crate) fn insert_mark(db: &Connection, mark: &Outgoing<'_>, now: Millis) -> Result<u64, VaultError> {
+    let alias = mark.to.alias(db)?;
+    db.one(
         "INSERT INTO messages (to_alias, peer, room, account, outgoing, sent, content, state, kind, about, id)
          VALUES (?1, iif(?1 = (SELECT alias FROM owner), ?3, (SELECT account FROM contacts WHERE alias = ?1)),
              iif(?1 = (SELECT alias FROM owner), ?3,
                  coalesce((SELECT iif(?8 = 'control', current, chat) FROM rooms WHERE room = ?2), ?2)),
              ?3, 1, ?4, ?5, 'queued', ?8, ?6, ?7)
          RETURNING local",
+        params![
+            alias,
+            mark.to.room(),
+            mark.author.as_bytes(),
+            int(now.0),
+            mark.content,
+            mark.about.map(|id| id.as_bytes().as_slice()),
+            mark.id.as_bytes(),
+            if mark.quiet { "control" } else { "mark" },
+        ],
+        |row| number(row, "local"),
     )
-    .bind(alias)
-    .bind(mark.to.room())
-    .bind(mark.author.as_bytes().as_slice())
-    .bind(int(now.0))
-    .bind(mark.content)
-    .bind(mark.about.map(|id| id.as_bytes().as_slice()))
-    .bind(mark.id.as_bytes().as_slice())
-    .bind(if mark.quiet { "control" } else { "mark" })
-    .fetch_one(db)
-    .await?;
-    number(&row, "local")
 }
 
 /// Replaces the text of a message that was never encrypted.
-pub(crate) async fn rewrite(
-    db: &mut SqliteConnection,
+pub(crate) fn rewrite(
+    db: &Connection,
     local: u64,
     text: &str,
     mentions: &Mentions,
 ) -> Result<(), VaultError> {
-    sql::query("UPDATE messages SET text = ?, mentions = ? WHERE local = ?")
-        .bind(text)
-        .bind((!mentions.is_empty()).then(|| mentions.to_cbor()))
-        .bind(int(local))
-        .execute(db)
-        .await?;
+    db.run(
+        "UPDATE messages SET text = ?, mentions = ? WHERE local = ?",
+        params![text, (!mentions.is_empty()).then(|| mentions.to_cbor()), int(local)],
+    )?;
     Ok(())
 }

@@ -11,6 +11,7 @@ use std::ops::RangeInclusive;
 
 use posthouse_spec::limits::MAX_SLOT_LEAVES;
 use posthouse_spec::{AccountId, Alias, DeviceId, MessageId, MessageStub, RoomId};
+use rusqlite::{Connection, Row, params};
 
 use super::undelivered;
 use crate::error::VaultError;
@@ -21,43 +22,30 @@ use crate::model::message::ReceiptCounts;
 use crate::model::presence::{DeliveryState, RecipientStatus};
 use crate::vault::account::privacy;
 use crate::vault::db::columns::{id, int, number, optional_name};
-use crate::vault::db::sql::{self, SqliteConnection};
+use crate::vault::db::sql::{Sql as _, first};
 use crate::vault::rooms::room;
 use crate::vault::rooms::room::RoomRow;
 
 /// Stores the newest message of a device, if it is newer than the stored one.
-pub(crate) async fn set_newest(
-    db: &mut SqliteConnection,
+pub(crate) fn set_newest(
+    db: &Connection,
     room: &RoomId,
     device: &DeviceId,
     account: &AccountId,
     local: u64,
 ) -> Result<(), VaultError> {
-    sql::query(
+    db.run(
         "INSERT INTO heard (room, device, account, newest) VALUES (?, ?, ?, ?)
          ON CONFLICT (room, device) DO UPDATE SET account = excluded.account, newest = excluded.newest
          WHERE (SELECT moment FROM messages WHERE local = excluded.newest) >= coalesce((SELECT moment FROM messages WHERE local = newest), 0)",
-    )
-    .bind(room.as_bytes().as_slice())
-    .bind(device.as_bytes().as_slice())
-    .bind(account.as_bytes().as_slice())
-    .bind(int(local))
-    .execute(db)
-    .await?;
+        params![room.as_bytes(), device.as_bytes(), account.as_bytes(), int(local)],
+    )?;
     Ok(())
 }
 
 /// Lets the receipts of a room name what has arrived in the room that it replaces.
-pub(crate) async fn carry_newest(
-    db: &mut SqliteConnection,
-    from: &RoomId,
-    to: &RoomId,
-) -> Result<(), VaultError> {
-    sql::query("UPDATE OR IGNORE heard SET room = ? WHERE room = ?")
-        .bind(to.as_bytes().as_slice())
-        .bind(from.as_bytes().as_slice())
-        .execute(db)
-        .await?;
+pub(crate) fn carry_newest(db: &Connection, from: &RoomId, to: &RoomId) -> Result<(), VaultError> {
+    db.run("UPDATE OR IGNORE heard SET room = ? WHERE room = ?", params![to.as_bytes(), from.as_bytes()])?;
     Ok(())
 }
 
@@ -71,62 +59,49 @@ pub(crate) struct NewestMessage {
 }
 
 /// Returns the newest messages of the devices that wrote last. A receipt would also cover missing messages, so their devices get none.
-pub(crate) async fn newest_messages(
-    db: &mut SqliteConnection,
+pub(crate) fn newest_messages(
+    db: &Connection,
     room: &RoomId,
     limit: usize,
 ) -> Result<Vec<NewestMessage>, VaultError> {
-    let rows = sql::query(
+    let read = |row: &Row<'_>| {
+        let delivered = id(row, "id", MessageId::from_slice)?;
+        let read = match row.get::<_, Option<i64>>("unread")? {
+            Some(unread) if unread <= row.get("newest")? => {
+                let (chat, account) =
+                    (id(row, "chat", RoomId::from_slice)?, id(row, "account", AccountId::from_slice)?);
+                read_before(db, &chat, &account, unread)?
+            }
+            _ => Some(delivered),
+        };
+        Ok(NewestMessage { device: id(row, "device", DeviceId::from_slice)?, delivered, read })
+    };
+    db.all(
         "SELECT h.device AS device, h.account AS account, h.newest AS newest, m.id AS id, m.room AS chat,
              (SELECT min(u.local) FROM messages u WHERE u.unread = 1 AND u.room = m.room AND u.account = h.account) AS unread
          FROM heard h JOIN messages m ON m.local = h.newest
          WHERE h.room = ? AND m.id IS NOT NULL
              AND NOT EXISTS (SELECT 1 FROM missing g WHERE g.device = h.device AND g.via = h.room)
          ORDER BY h.newest DESC LIMIT +?",
+        params![room.as_bytes(), int(limit as u64)],
+        read,
     )
-    .bind(room.as_bytes().as_slice())
-    .bind(int(limit as u64))
-    .fetch_all(&mut *db)
-    .await?;
-    let mut heard = Vec::with_capacity(rows.len());
-    for row in &rows {
-        let delivered = id(row, "id", MessageId::from_slice)?;
-        let unread = row.try_get::<Option<i64>, _>("unread")?;
-        let read = match unread {
-            Some(unread) if unread <= row.try_get::<i64, _>("newest")? => {
-                read_before(
-                    db,
-                    &id(row, "chat", RoomId::from_slice)?,
-                    &id(row, "account", AccountId::from_slice)?,
-                    unread,
-                )
-                .await?
-            }
-            _ => Some(delivered),
-        };
-        heard.push(NewestMessage { device: id(row, "device", DeviceId::from_slice)?, delivered, read });
-    }
-    Ok(heard)
 }
 
 /// Returns the last message of an account before a local id. The plus keeps SQLite from scanning
 /// all messages of the account.
-async fn read_before(
-    db: &mut SqliteConnection,
+fn read_before(
+    db: &Connection,
     room: &RoomId,
     account: &AccountId,
     before: i64,
 ) -> Result<Option<MessageId>, VaultError> {
-    let row = sql::query(
+    db.optional(
         "SELECT id FROM messages WHERE room = ? AND rank = 1 << 62 AND +account = ? AND id IS NOT NULL AND local < ?
          ORDER BY local DESC LIMIT 1",
+        params![room.as_bytes(), account.as_bytes(), before],
+        |row| id(row, "id", MessageId::from_slice),
     )
-    .bind(room.as_bytes().as_slice())
-    .bind(account.as_bytes().as_slice())
-    .bind(before)
-    .fetch_optional(db)
-    .await?;
-    row.map(|row| id(&row, "id", MessageId::from_slice)).transpose()
 }
 
 /// An own message that a receipt names.
@@ -138,84 +113,59 @@ pub(crate) struct OwnMessage {
 }
 
 /// Finds an own message by the first half of its id.
-pub(crate) async fn find_own(
-    db: &mut SqliteConnection,
+pub(crate) fn find_own(
+    db: &Connection,
     own: &AccountId,
     room: &RoomId,
     stub: &MessageStub,
 ) -> Result<Option<OwnMessage>, VaultError> {
     let bound = |rest: u8| [stub.as_bytes().as_slice(), &[rest; MessageId::LEN - MessageStub::LEN]].concat();
-    let row = sql::query(
+    db.optional(
         "SELECT local, received IS NOT NULL AS elsewhere FROM messages
          WHERE account = ?
          AND room IN (SELECT b.room FROM rooms a JOIN rooms b USING (conversation) WHERE a.room = ?) AND id BETWEEN ? AND ? LIMIT 1",
+        params![own.as_bytes(), room.as_bytes(), bound(0), bound(u8::MAX)],
+        |row| {
+        Ok(OwnMessage { local: number(row, "local")?, elsewhere: number(row, "elsewhere")? == 1 })
+    },
     )
-    .bind(own.as_bytes().as_slice())
-    .bind(room.as_bytes().as_slice())
-    .bind(bound(0))
-    .bind(bound(u8::MAX))
-    .fetch_optional(db)
-    .await?;
-    row.map(|row| {
-        Ok(OwnMessage { local: number(&row, "local")?, elsewhere: number(&row, "elsewhere")? == 1 })
-    })
-    .transpose()
 }
 
 /// Stores how far an account has received and read own messages. Positions never decrease. Returns
 /// whether one has grown.
-pub(crate) async fn set_reached(
-    db: &mut SqliteConnection,
+pub(crate) fn set_reached(
+    db: &Connection,
     room: &RoomId,
     account: &AccountId,
     elsewhere: bool,
     (delivered, read): (u64, u64),
 ) -> Result<bool, VaultError> {
-    let done = sql::query(
+    let done = db.run(
         "INSERT INTO receipts (room, account, elsewhere, delivered, read) VALUES (?, ?, ?, ?, ?)
          ON CONFLICT (room, account, elsewhere) DO UPDATE SET delivered = max(delivered, excluded.delivered),
              read = max(read, excluded.read) WHERE excluded.delivered > delivered OR excluded.read > read",
-    )
-    .bind(room.as_bytes().as_slice())
-    .bind(account.as_bytes().as_slice())
-    .bind(elsewhere)
-    .bind(int(delivered.max(read)))
-    .bind(int(read))
-    .execute(db)
-    .await?;
-    Ok(done.rows_affected() > 0)
+        params![room.as_bytes(), account.as_bytes(), elsewhere, int(delivered.max(read)), int(read)],
+    )?;
+    Ok(done > 0)
 }
 
 /// Returns how far an account has received this device's messages.
-pub(crate) async fn delivered(
-    db: &mut SqliteConnection,
-    room: &RoomId,
-    account: &AccountId,
-) -> Result<u64, VaultError> {
-    let row = sql::query(
+pub(crate) fn delivered(db: &Connection, room: &RoomId, account: &AccountId) -> Result<u64, VaultError> {
+    db.one(
         "SELECT coalesce(max(delivered), 0) AS delivered FROM receipts WHERE room = ? AND account = ? AND elsewhere = 0",
-    );
-    number(
-        &row.bind(room.as_bytes().as_slice()).bind(account.as_bytes().as_slice()).fetch_one(db).await?,
-        "delivered",
+        params![room.as_bytes(), account.as_bytes()],
+        |row| number(row, "delivered"),
     )
 }
 
 /// Records that an account joined a room. It does not get earlier messages.
-pub(crate) async fn set_joined(
-    db: &mut SqliteConnection,
-    room: &RoomId,
-    account: &AccountId,
-) -> Result<(), VaultError> {
-    sql::query(
+pub(crate) fn set_joined(db: &Connection, room: &RoomId, account: &AccountId) -> Result<(), VaultError> {
+    db.run(
         "INSERT INTO arrivals (room, account, since) VALUES (?1, ?2,
              (SELECT coalesce(max(local), 0) FROM messages WHERE room = ?1 AND rank = 1 << 62 AND outgoing = 1 AND id IS NOT NULL))
          ON CONFLICT (room, account) DO UPDATE SET since = excluded.since",
-    )
-    .bind(room.as_bytes().as_slice())
-    .bind(account.as_bytes().as_slice())
-    .execute(db)
-    .await?;
+        params![room.as_bytes(), account.as_bytes()],
+    )?;
     Ok(())
 }
 
@@ -257,14 +207,14 @@ impl Recipient {
 
 /// Returns the other members of a chat, also those who have not arrived after a move. Their delivery state is loaded for the messages
 /// whose local ids are in `among`.
-pub(crate) async fn recipients(
-    db: &mut SqliteConnection,
+pub(crate) fn recipients(
+    db: &Connection,
     own: &AccountId,
     room: &RoomId,
     among: RangeInclusive<u64>,
 ) -> Result<Vec<Recipient>, VaultError> {
-    let mut lacks = undelivered::by_account(db, among).await?;
-    let rows = sql::query(
+    let mut lacks = undelivered::by_account(db, among)?;
+    db.all(
         "SELECT n.account AS account, c.alias AS alias, coalesce(a.since, 0) AS since,
              coalesce(h.delivered, 0) AS delivered, coalesce(h.read, 0) AS read,
              coalesce(e.delivered, 0) AS delivered_elsewhere, coalesce(e.read, 0) AS read_elsewhere
@@ -276,13 +226,8 @@ pub(crate) async fn recipients(
              LEFT JOIN receipts e ON e.room = ?1 AND e.account = n.account AND e.elsewhere = 1
          WHERE n.account <> ?2
          ORDER BY c.alias IS NULL, c.alias, n.account",
-    )
-    .bind(room.as_bytes().as_slice())
-    .bind(own.as_bytes().as_slice())
-    .fetch_all(db)
-    .await?;
-    rows.iter()
-        .map(|row| {
+        params![room.as_bytes(), own.as_bytes()],
+        |row| {
             let account = id(row, "account", AccountId::from_slice)?;
             Ok(Recipient {
                 alias: optional_name(row, "alias")?,
@@ -294,8 +239,8 @@ pub(crate) async fn recipients(
                     (number(row, "delivered_elsewhere")?, number(row, "read_elsewhere")?),
                 ],
             })
-        })
-        .collect()
+        },
+    )
 }
 
 /// Checks whether there can be receipts for a message.
@@ -306,21 +251,18 @@ fn has_receipts(message: &Message) -> bool {
 }
 
 /// Checks whether receipts are exchanged in a room.
-pub(crate) async fn are_exchanged(db: &mut SqliteConnection, room: &RoomRow) -> Result<bool, VaultError> {
-    let devices: i64 = sql::query_scalar("SELECT coalesce(sum(devices), 0) FROM members WHERE room = ?")
-        .bind(room.current.as_bytes().as_slice())
-        .fetch_one(&mut *db)
-        .await?;
+pub(crate) fn are_exchanged(db: &Connection, room: &RoomRow) -> Result<bool, VaultError> {
+    let devices: i64 = db.one(
+        "SELECT coalesce(sum(devices), 0) FROM members WHERE room = ?",
+        params![room.current.as_bytes()],
+        first,
+    )?;
     let small = usize::try_from(devices).is_ok_and(|devices| devices <= MAX_SLOT_LEAVES);
-    Ok(small && privacy::find(db, Some(&room.conversation())).await?.receipts)
+    Ok(small && privacy::find(db, Some(&room.conversation()))?.receipts)
 }
 
 /// Adds the number of people who have received and read each own message.
-pub(crate) async fn count(
-    db: &mut SqliteConnection,
-    own: &AccountId,
-    messages: &mut [Message],
-) -> Result<(), VaultError> {
+pub(crate) fn count(db: &Connection, own: &AccountId, messages: &mut [Message]) -> Result<(), VaultError> {
     let mut rooms: HashMap<RoomId, Vec<Recipient>> = HashMap::new();
     let locals = || messages.iter().map(|message| message.local);
     let among = locals().min().unwrap_or(0)..=locals().max().unwrap_or(0);
@@ -328,10 +270,8 @@ pub(crate) async fn count(
         let Some(room) = message.room else { continue };
         let people = match rooms.entry(room) {
             Entry::Occupied(known) => known.into_mut(),
-            Entry::Vacant(new) => new.insert(match room::by_id(db, &room).await? {
-                Some(row) if are_exchanged(db, &row).await? => {
-                    recipients(db, own, &room, among.clone()).await?
-                }
+            Entry::Vacant(new) => new.insert(match room::by_id(db, &room)? {
+                Some(row) if are_exchanged(db, &row)? => recipients(db, own, &room, among.clone())?,
                 _ => Vec::new(),
             }),
         };
@@ -345,13 +285,13 @@ pub(crate) async fn count(
 }
 
 /// Returns the recipients of a sent message, each with whether a receipt proves that they have it. A direct chat may have changed its room since.
-pub(crate) async fn confirmations(
-    db: &mut SqliteConnection,
+pub(crate) fn confirmations(
+    db: &Connection,
     own: &AccountId,
     chat: &RoomId,
     local: u64,
 ) -> Result<Vec<(AccountId, bool)>, VaultError> {
-    let rows = sql::query(
+    db.all(
         "SELECT n.account AS account, EXISTS (SELECT 1 FROM rooms b CROSS JOIN receipts h ON h.room = b.room WHERE b.conversation = r.conversation
          AND h.account = n.account AND h.elsewhere = 0 AND h.delivered >= ?3)
          AND NOT EXISTS (SELECT 1 FROM undelivered u WHERE u.local = ?3 AND u.account = n.account) AS confirmed
@@ -359,29 +299,19 @@ pub(crate) async fn confirmations(
          UNION SELECT account FROM awaited_members WHERE chat = ?1
          UNION SELECT peer FROM rooms WHERE room = ?1 AND peer IS NOT NULL) n
          WHERE r.room = ?1 AND n.account <> ?2 AND ?3 > coalesce((SELECT since FROM arrivals WHERE room = ?1 AND account = n.account), 0)",
-    );
-    let rows = rows
-        .bind(chat.as_bytes().as_slice())
-        .bind(own.as_bytes().as_slice())
-        .bind(int(local))
-        .fetch_all(db)
-        .await?;
-    rows.iter()
-        .map(|row| Ok((id(row, "account", AccountId::from_slice)?, number(row, "confirmed")? == 1)))
-        .collect()
+        params![chat.as_bytes(), own.as_bytes(), int(local)],
+        |row| Ok((id(row, "account", AccountId::from_slice)?, number(row, "confirmed")? == 1)),
+    )
 }
 
 /// Checks whether a receipt proves that anybody has a sent message, also somebody who has left since.
-pub(crate) async fn is_received(
-    db: &mut SqliteConnection,
-    chat: &RoomId,
-    local: u64,
-) -> Result<bool, VaultError> {
-    let query = sql::query_scalar(
+pub(crate) fn is_received(db: &Connection, chat: &RoomId, local: u64) -> Result<bool, VaultError> {
+    db.one(
         "SELECT EXISTS (SELECT 1 FROM rooms r CROSS JOIN rooms b USING (conversation) CROSS JOIN receipts h ON h.room = b.room
          WHERE r.room = ?1 AND h.elsewhere = 0 AND h.delivered >= ?2
              AND ?2 > coalesce((SELECT since FROM arrivals WHERE room = ?1 AND account = h.account), 0)
              AND NOT EXISTS (SELECT 1 FROM undelivered u WHERE u.local = ?2 AND u.account = h.account))",
-    );
-    Ok(query.bind(chat.as_bytes().as_slice()).bind(int(local)).fetch_one(db).await?)
+        params![chat.as_bytes(), int(local)],
+        first,
+    )
 }

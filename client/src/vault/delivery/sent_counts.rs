@@ -7,10 +7,11 @@ use posthouse_spec::account::EventBody;
 use posthouse_spec::content::{Gap, Newest};
 use posthouse_spec::limits::{MAX_UNREAD, RETENTION_MS};
 use posthouse_spec::{DeviceId, Epoch, MessageId, Millis, RoomId};
+use rusqlite::{Connection, Row, params};
 
 use crate::error::VaultError;
 use crate::vault::db::columns::{id, int, number, optional_id};
-use crate::vault::db::sql::{self, SqliteConnection, SqliteRow};
+use crate::vault::db::sql::Sql as _;
 use crate::vault::people::{contacts, suspensions};
 
 /// Time for which a loss can be found, milliseconds: a year. The messages themselves are repeated only within the retention.
@@ -28,21 +29,27 @@ pub(crate) struct CountedMessage {
 }
 
 /// Stores a count. Deletes the oldest of the room if they are no longer kept; the newest always stays.
-pub(crate) async fn put(
-    db: &mut SqliteConnection,
-    message: &CountedMessage,
-    now: Millis,
-) -> Result<(), VaultError> {
-    sql::query(
+pub(crate) fn put(db: &Connection, message: &CountedMessage, now: Millis) -> Result<(), VaultError> {
+    db.run(
         "DELETE FROM sent_counts WHERE sealed < ? AND seq IN (SELECT seq FROM sent_counts WHERE room = ? ORDER BY count LIMIT 2)",
-    ).bind(int(now.0.saturating_sub(COUNTS_KEPT_MS))).bind(message.room.as_bytes().as_slice()).execute(&mut *db).await?;
-    sql::query("INSERT INTO sent_counts (room, count, epoch, local, id, provisional, sealed) VALUES (?, ?, ?, ?, ?, ?, ?)")
-        .bind(message.room.as_bytes().as_slice()).bind(int(message.count)).bind(int(message.epoch.0)).bind(int(message.local)).bind(message.id.as_bytes().as_slice())
-        .bind(message.provisional.as_ref().map(|id| id.as_bytes().as_slice())).bind(int(now.0)).execute(db).await?;
+        params![int(now.0.saturating_sub(COUNTS_KEPT_MS)), message.room.as_bytes()],
+    )?;
+    db.run(
+        "INSERT INTO sent_counts (room, count, epoch, local, id, provisional, sealed) VALUES (?, ?, ?, ?, ?, ?, ?)",
+        params![
+            message.room.as_bytes(),
+            int(message.count),
+            int(message.epoch.0),
+            int(message.local),
+            message.id.as_bytes(),
+            message.provisional.as_ref().map(|id| id.as_bytes().as_slice()),
+            int(now.0),
+        ],
+    )?;
     Ok(())
 }
 
-fn read_newest(row: &SqliteRow) -> Result<Newest, VaultError> {
+fn read_newest(row: &Row<'_>) -> Result<Newest, VaultError> {
     Ok(Newest {
         room: id(row, "room", RoomId::from_slice)?,
         count: number(row, "count")?,
@@ -51,24 +58,29 @@ fn read_newest(row: &SqliteRow) -> Result<Newest, VaultError> {
 }
 
 /// Returns the newest count in a room.
-pub(crate) async fn newest(db: &mut SqliteConnection, room: &RoomId) -> Result<Option<Newest>, VaultError> {
-    let row = sql::query("SELECT * FROM sent_counts WHERE room = ? ORDER BY count DESC LIMIT 1")
-        .bind(room.as_bytes().as_slice());
-    row.fetch_optional(db).await?.as_ref().map(read_newest).transpose()
+pub(crate) fn newest(db: &Connection, room: &RoomId) -> Result<Option<Newest>, VaultError> {
+    db.optional(
+        "SELECT * FROM sent_counts WHERE room = ? ORDER BY count DESC LIMIT 1",
+        params![room.as_bytes()],
+        read_newest,
+    )
 }
 
 /// Returns the newest count in each room of a conversation, if it is still kept.
-pub(crate) async fn newest_of_conversation(
-    db: &mut SqliteConnection,
+pub(crate) fn newest_of_conversation(
+    db: &Connection,
     room: &RoomId,
     now: Millis,
 ) -> Result<Vec<Newest>, VaultError> {
-    let rows = sql::query(
+    let mut newest = db.all(
         "SELECT s.* FROM rooms r JOIN sent_counts s ON s.room = r.room
              AND s.count = (SELECT max(count) FROM sent_counts WHERE room = r.room)
          WHERE r.conversation = (SELECT conversation FROM rooms WHERE room = ?) AND s.sealed >= ? ORDER BY s.seq DESC LIMIT +?",
-    ).bind(room.as_bytes().as_slice()).bind(int(now.0.saturating_sub(COUNTS_KEPT_MS))).bind(int(MAX_UNREAD as u64));
-    rows.fetch_all(db).await?.iter().rev().map(read_newest).collect()
+        params![room.as_bytes(), int(now.0.saturating_sub(COUNTS_KEPT_MS)), int(MAX_UNREAD as u64)],
+        read_newest,
+    )?;
+    newest.reverse();
+    Ok(newest)
 }
 
 /// The last text of this device in a conversation that its relay has accepted.
@@ -78,46 +90,41 @@ pub(crate) struct LastText {
     pub(crate) audience: BTreeSet<DeviceId>,
 }
 
-pub(crate) async fn last_text(
-    db: &mut SqliteConnection,
-    room: &RoomId,
-) -> Result<Option<LastText>, VaultError> {
-    let text = sql::query(
+pub(crate) fn last_text(db: &Connection, room: &RoomId) -> Result<Option<LastText>, VaultError> {
+    let Some((seq, sealed)) = db.optional(
         "SELECT s.seq, s.sealed FROM rooms r CROSS JOIN sent_counts s ON s.seq = (
              SELECT c.seq FROM sent_counts c CROSS JOIN messages m USING (local)
              WHERE c.room = r.room AND m.kind = 'text' AND (m.state = 'accepted' OR m.state = 'failed' AND m.number IS NOT NULL)
              ORDER BY c.count DESC LIMIT 1)
          WHERE r.conversation = (SELECT conversation FROM rooms WHERE room = ?) ORDER BY s.seq DESC LIMIT 1",
-    );
-    let Some(text) = text.bind(room.as_bytes().as_slice()).fetch_optional(&mut *db).await? else {
+        params![room.as_bytes()],
+        |row| Ok((number(row, "seq")?, Millis(number(row, "sealed")?))),
+    )? else {
         return Ok(None);
     };
-    let devices = sql::query(
+    let audience = db.collect(
         "SELECT device FROM audience JOIN rooms USING (conversation) WHERE room = ? AND since < ?",
-    );
-    let devices =
-        devices.bind(room.as_bytes().as_slice()).bind(int(number(&text, "seq")?)).fetch_all(db).await?;
-    let audience =
-        devices.iter().map(|row| id(row, "device", DeviceId::from_slice)).collect::<Result<_, _>>()?;
-    Ok(Some(LastText { sealed: Millis(number(&text, "sealed")?), audience }))
+        params![room.as_bytes(), int(seq)],
+        |row| id(row, "device", DeviceId::from_slice),
+    )?;
+    Ok(Some(LastText { sealed, audience }))
 }
 
 /// Returns the rooms and the ids with which a message was counted, newest first.
-pub(crate) async fn of_message(
-    db: &mut SqliteConnection,
-    local: u64,
-) -> Result<Vec<(RoomId, MessageId)>, VaultError> {
-    let row =
-        sql::query("SELECT room, id FROM sent_counts WHERE local = ? ORDER BY seq DESC").bind(int(local));
-    let read = |row| Ok((id(&row, "room", RoomId::from_slice)?, id(&row, "id", MessageId::from_slice)?));
-    row.fetch_all(db).await?.into_iter().map(read).collect()
+pub(crate) fn of_message(db: &Connection, local: u64) -> Result<Vec<(RoomId, MessageId)>, VaultError> {
+    let read =
+        |row: &Row<'_>| Ok((id(row, "room", RoomId::from_slice)?, id(row, "id", MessageId::from_slice)?));
+    db.all("SELECT room, id FROM sent_counts WHERE local = ? ORDER BY seq DESC", params![int(local)], read)
 }
 
 /// Returns the id under which the others know an own message.
-pub(crate) async fn final_id(db: &mut SqliteConnection, message: MessageId) -> Result<MessageId, VaultError> {
-    let row =
-        sql::query("SELECT id FROM sent_counts WHERE provisional = ?").bind(message.as_bytes().as_slice());
-    row.fetch_optional(db).await?.map_or(Ok(message), |row| id(&row, "id", MessageId::from_slice))
+pub(crate) fn final_id(db: &Connection, message: MessageId) -> Result<MessageId, VaultError> {
+    let found = db.optional(
+        "SELECT id FROM sent_counts WHERE provisional = ?",
+        params![message.as_bytes()],
+        |row| id(row, "id", MessageId::from_slice),
+    )?;
+    Ok(found.unwrap_or(message))
 }
 
 /// Since when a device that asks for messages has been in a conversation. `account` and `device` are positions among all counted messages.
@@ -133,27 +140,21 @@ pub(crate) struct Standing {
 }
 
 /// Returns the standing of a device in the conversation of a room.
-pub(crate) async fn standing(
-    db: &mut SqliteConnection,
+pub(crate) fn standing(
+    db: &Connection,
     room: &RoomId,
     asker: &Account,
     device: &DeviceId,
 ) -> Result<Standing, VaultError> {
     const NEVER: u64 = i64::MAX.unsigned_abs();
-    let arrival = sql::query(
+    let arrival = db.one(
         "SELECT coalesce(max(a.since), 0) AS since FROM rooms r CROSS JOIN arrivals a ON a.room = coalesce(r.chat, r.room) WHERE r.room = ? AND a.account = ?",
-    );
-    let arrival = arrival
-        .bind(room.as_bytes().as_slice())
-        .bind(asker.id().as_bytes().as_slice())
-        .fetch_one(&mut *db)
-        .await?;
-    let mut standing =
-        Standing { account: NEVER, device: NEVER, arrival: number(&arrival, "since")?, is_only_device: true };
-    let audience =
-        sql::query("SELECT device, since FROM audience JOIN rooms USING (conversation) WHERE room = ?");
-    for row in audience.bind(room.as_bytes().as_slice()).fetch_all(db).await? {
-        let (listed, since) = (id(&row, "device", DeviceId::from_slice)?, number(&row, "since")?);
+        params![room.as_bytes(), asker.id().as_bytes()],
+        |row| number(row, "since"),
+    )?;
+    let mut standing = Standing { account: NEVER, device: NEVER, arrival, is_only_device: true };
+    let take = |row: &Row<'_>| {
+        let (listed, since) = (id(row, "device", DeviceId::from_slice)?, number(row, "since")?);
         if asker.had(&listed) {
             standing.account = standing.account.min(since);
             if listed == *device {
@@ -162,7 +163,13 @@ pub(crate) async fn standing(
                 standing.is_only_device = false;
             }
         }
-    }
+        Ok(())
+    };
+    db.each(
+        "SELECT device, since FROM audience JOIN rooms USING (conversation) WHERE room = ?",
+        params![room.as_bytes()],
+        take,
+    )?;
     Ok(standing)
 }
 
@@ -175,26 +182,31 @@ macro_rules! may_be_opened {
 
 /// Returns the first counts and contents in a gap that an account may have: those since its first device came into
 /// the conversation. Messages that the own relay refused stay unsent.
-pub(crate) async fn contents(
-    db: &mut SqliteConnection,
+pub(crate) fn contents(
+    db: &Connection,
     gap: &Gap,
     asker: Standing,
     now: Millis,
 ) -> Result<Vec<(u64, Vec<u8>)>, VaultError> {
-    let rows = sql::query(concat!(
+    db.all(
+        concat!(
         "SELECT s.count, m.content FROM sent_counts s CROSS JOIN messages m ON m.local = s.local AND m.id = s.id
          WHERE s.room = ?1 AND s.count BETWEEN ?2 AND ?3 AND s.seq > ?4 AND s.sealed >= ?5 AND m.content IS NOT NULL
              AND (m.state <> 'failed' OR m.number IS NOT NULL) AND NOT ",
         may_be_opened!(),
         " ORDER BY s.count LIMIT +?6",
-    ));
-    let rows = rows.bind(gap.room.as_bytes().as_slice()).bind(int(gap.first)).bind(int(gap.last));
-    let rows = rows
-        .bind(int(asker.account))
-        .bind(int(now.0.saturating_sub(RETENTION_MS)))
-        .bind(int(MAX_UNREAD as u64))
-        .bind(int(asker.device));
-    rows.fetch_all(db).await?.iter().map(|row| Ok((number(row, "count")?, row.try_get("content")?))).collect()
+    ),
+        params![
+            gap.room.as_bytes(),
+            int(gap.first),
+            int(gap.last),
+            int(asker.account),
+            int(now.0.saturating_sub(RETENTION_MS)),
+            int(MAX_UNREAD as u64),
+            int(asker.device),
+        ],
+        |row| Ok((number(row, "count")?, row.get("content")?)),
+    )
 }
 
 /// A message in a gap that is not sent again.
@@ -218,30 +230,13 @@ pub(crate) enum MeantFor {
 
 /// Returns the messages in a gap that a device will never get. Those that were deleted for everybody, were never sent, or have a
 /// newer count in another room are no loss.
-pub(crate) async fn omitted(
-    db: &mut SqliteConnection,
+pub(crate) fn omitted(
+    db: &Connection,
     gap: &Gap,
     asker: Standing,
     now: Millis,
 ) -> Result<Vec<Omitted>, VaultError> {
-    let rows = sql::query(concat!(
-        "SELECT s.local, s.seq,
-             iif(iif(m.content IS NULL, m.local IS NOT NULL AND m.timer IS NULL, m.kind = 'text'), s.id, NULL) AS text,
-             s.seq > ?4 AND s.sealed >= ?5 AND m.content IS NOT NULL AS is_withheld
-         FROM sent_counts s LEFT JOIN messages m ON m.local = s.local
-         WHERE s.room = ?1 AND s.count BETWEEN ?2 AND ?3
-             AND (s.seq <= ?4 AND s.local > ?6 OR s.seq > ?4 AND (s.sealed < ?5 OR m.content IS NULL OR ",
-        may_be_opened!(),
-        ")) AND (m.local IS NULL OR (m.content IS NOT NULL OR m.deleted = 0) AND (m.state <> 'failed' OR m.number IS NOT NULL))
-             AND NOT EXISTS (SELECT 1 FROM sent_counts later WHERE later.local = s.local AND later.seq > s.seq) ORDER BY s.count",
-    ));
-    let rows = rows.bind(gap.room.as_bytes().as_slice()).bind(int(gap.first)).bind(int(gap.last));
-    let rows = rows
-        .bind(int(asker.account))
-        .bind(int(now.0.saturating_sub(RETENTION_MS)))
-        .bind(int(asker.arrival))
-        .bind(int(asker.device));
-    let read = |row: &SqliteRow| {
+    let read = |row: &Row<'_>| {
         let meant_for = match number(row, "seq")? {
             seq if seq <= asker.account => MeantFor::Nobody,
             seq if seq <= asker.device => MeantFor::EarlierDevice,
@@ -254,74 +249,88 @@ pub(crate) async fn omitted(
             is_withheld: number(row, "is_withheld")? == 1,
         })
     };
-    rows.fetch_all(db).await?.iter().map(read).collect()
+    db.all(
+        concat!(
+        "SELECT s.local, s.seq,
+             iif(iif(m.content IS NULL, m.local IS NOT NULL AND m.timer IS NULL, m.kind = 'text'), s.id, NULL) AS text,
+             s.seq > ?4 AND s.sealed >= ?5 AND m.content IS NOT NULL AS is_withheld
+         FROM sent_counts s LEFT JOIN messages m ON m.local = s.local
+         WHERE s.room = ?1 AND s.count BETWEEN ?2 AND ?3
+             AND (s.seq <= ?4 AND s.local > ?6 OR s.seq > ?4 AND (s.sealed < ?5 OR m.content IS NULL OR ",
+        may_be_opened!(),
+        ")) AND (m.local IS NULL OR (m.content IS NOT NULL OR m.deleted = 0) AND (m.state <> 'failed' OR m.number IS NOT NULL))
+             AND NOT EXISTS (SELECT 1 FROM sent_counts later WHERE later.local = s.local AND later.seq > s.seq) ORDER BY s.count",
+    ),
+        params![
+            gap.room.as_bytes(),
+            int(gap.first),
+            int(gap.last),
+            int(asker.account),
+            int(now.0.saturating_sub(RETENTION_MS)),
+            int(asker.arrival),
+            int(asker.device),
+        ],
+        read,
+    )
 }
 
 /// Lets the devices of a room ask for what is sent from now on. Somebody who has moved during a suspension keeps their leaves until they
 /// are readmitted, but not this right.
-pub(crate) async fn add_audience(db: &mut SqliteConnection, room: &RoomId) -> Result<(), VaultError> {
-    sql::query(
+pub(crate) fn add_audience(db: &Connection, room: &RoomId) -> Result<(), VaultError> {
+    db.run(
         "INSERT OR IGNORE INTO audience SELECT conversation, device, (SELECT coalesce(max(seq), 0) FROM sent_counts)
          FROM stays JOIN rooms USING (room) WHERE room = ?",
-    ).bind(room.as_bytes().as_slice()).execute(&mut *db).await?;
-    for (account, relay) in suspensions::in_room(db, room).await? {
-        if let Some(contact) = contacts::by_account(db, &account).await?
+        params![room.as_bytes()],
+    )?;
+    for (account, relay) in suspensions::in_room(db, room)? {
+        if let Some(contact) = contacts::by_account(db, &account)?
             && *contact.account.home() != relay
         {
-            remove_audience(db, Some(room), &contact.account).await?;
+            remove_audience(db, Some(room), &contact.account)?;
         }
     }
     Ok(())
 }
 
 /// Lets a device ask for the messages from now on, although it is not in the current room yet.
-pub(crate) async fn add_device(
-    db: &mut SqliteConnection,
-    room: &RoomId,
-    device: &DeviceId,
-) -> Result<(), VaultError> {
-    let query = sql::query(
+pub(crate) fn add_device(db: &Connection, room: &RoomId, device: &DeviceId) -> Result<(), VaultError> {
+    db.run(
         "INSERT OR IGNORE INTO audience SELECT conversation, ?, (SELECT coalesce(max(seq), 0) FROM sent_counts)
          FROM rooms WHERE room = ?",
-    );
-    query.bind(device.as_bytes().as_slice()).bind(room.as_bytes().as_slice()).execute(db).await?;
+        params![device.as_bytes(), room.as_bytes()],
+    )?;
     Ok(())
 }
 
 /// Lets an account ask for all messages of this device. It has been in the conversation since before the device.
-pub(crate) async fn add_account(
-    db: &mut SqliteConnection,
-    room: &RoomId,
-    account: &Account,
-) -> Result<(), VaultError> {
+pub(crate) fn add_account(db: &Connection, room: &RoomId, account: &Account) -> Result<(), VaultError> {
     for keys in account.devices() {
-        add_from_start(db, room, &keys.device).await?;
+        add_from_start(db, room, &keys.device)?;
     }
     Ok(())
 }
 
 /// Does the same for one device.
-pub(crate) async fn add_from_start(
-    db: &mut SqliteConnection,
-    room: &RoomId,
-    device: &DeviceId,
-) -> Result<(), VaultError> {
-    let query =
-        sql::query("INSERT OR IGNORE INTO audience SELECT conversation, ?, 0 FROM rooms WHERE room = ?");
-    query.bind(device.as_bytes().as_slice()).bind(room.as_bytes().as_slice()).execute(db).await?;
+pub(crate) fn add_from_start(db: &Connection, room: &RoomId, device: &DeviceId) -> Result<(), VaultError> {
+    db.run(
+        "INSERT OR IGNORE INTO audience SELECT conversation, ?, 0 FROM rooms WHERE room = ?",
+        params![device.as_bytes(), room.as_bytes()],
+    )?;
     Ok(())
 }
 
 /// Returns the devices that may ask for messages of a room's conversation.
-pub(crate) async fn audience(db: &mut SqliteConnection, room: &RoomId) -> Result<Vec<DeviceId>, VaultError> {
-    let rows = sql::query("SELECT device FROM audience JOIN rooms USING (conversation) WHERE room = ?")
-        .bind(room.as_bytes().as_slice());
-    rows.fetch_all(db).await?.iter().map(|row| id(row, "device", DeviceId::from_slice)).collect()
+pub(crate) fn audience(db: &Connection, room: &RoomId) -> Result<Vec<DeviceId>, VaultError> {
+    db.all(
+        "SELECT device FROM audience JOIN rooms USING (conversation) WHERE room = ?",
+        params![room.as_bytes()],
+        |row| id(row, "device", DeviceId::from_slice),
+    )
 }
 
 /// Ends an account's right to the messages of a room's conversation, or of all conversations.
-pub(crate) async fn remove_audience(
-    db: &mut SqliteConnection,
+pub(crate) fn remove_audience(
+    db: &Connection,
     room: Option<&RoomId>,
     account: &Account,
 ) -> Result<(), VaultError> {
@@ -331,22 +340,21 @@ pub(crate) async fn remove_audience(
             EventBody::AddDevice(added) => added.device.device,
             _ => continue,
         };
-        remove_device(db, room, &device).await?;
+        remove_device(db, room, &device)?;
     }
     Ok(())
 }
 
 /// Ends that right for one device.
-pub(crate) async fn remove_device(
-    db: &mut SqliteConnection,
+pub(crate) fn remove_device(
+    db: &Connection,
     room: Option<&RoomId>,
     device: &DeviceId,
 ) -> Result<(), VaultError> {
-    sql::query("DELETE FROM audience WHERE device = ? AND conversation IN (SELECT conversation FROM rooms WHERE room = coalesce(?, room))")
-        .bind(device.as_bytes().as_slice())
-        .bind(room.map(|room| room.as_bytes().as_slice()))
-        .execute(db)
-        .await?;
+    db.run(
+        "DELETE FROM audience WHERE device = ? AND conversation IN (SELECT conversation FROM rooms WHERE room = coalesce(?, room))",
+        params![device.as_bytes(), room.map(|room| room.as_bytes().as_slice())],
+    )?;
     Ok(())
 }
 
@@ -361,24 +369,17 @@ pub(crate) enum Marker {
 }
 
 /// Queues a marker for a room.
-pub(crate) async fn want_marker(
-    db: &mut SqliteConnection,
-    room: &RoomId,
-    kind: Marker,
-) -> Result<(), VaultError> {
-    sql::query("INSERT INTO markers VALUES (?1, ?2) ON CONFLICT DO UPDATE SET always = max(always, ?2)")
-        .bind(room.as_bytes().as_slice())
-        .bind(int(kind as u64))
-        .execute(db)
-        .await?;
+pub(crate) fn want_marker(db: &Connection, room: &RoomId, kind: Marker) -> Result<(), VaultError> {
+    db.run(
+        "INSERT INTO markers VALUES (?1, ?2) ON CONFLICT DO UPDATE SET always = max(always, ?2)",
+        params![room.as_bytes(), int(kind as u64)],
+    )?;
     Ok(())
 }
 
 /// Returns the active rooms that get a marker.
-pub(crate) async fn wanted_markers(db: &mut SqliteConnection) -> Result<Vec<(RoomId, Marker)>, VaultError> {
-    let rows =
-        sql::query("SELECT room, always FROM markers CROSS JOIN rooms USING (room) WHERE state = 'active'");
-    let read = |row: &SqliteRow| {
+pub(crate) fn wanted_markers(db: &Connection) -> Result<Vec<(RoomId, Marker)>, VaultError> {
+    let read = |row: &Row<'_>| {
         let kind = match number(row, "always")? {
             0 => Marker::IfCounted,
             1 => Marker::Always,
@@ -386,10 +387,10 @@ pub(crate) async fn wanted_markers(db: &mut SqliteConnection) -> Result<Vec<(Roo
         };
         Ok((id(row, "room", RoomId::from_slice)?, kind))
     };
-    rows.fetch_all(db).await?.iter().map(read).collect()
+    db.all("SELECT room, always FROM markers CROSS JOIN rooms USING (room) WHERE state = 'active'", &[], read)
 }
 
-pub(crate) async fn remove_marker(db: &mut SqliteConnection, room: &RoomId) -> Result<(), VaultError> {
-    sql::query("DELETE FROM markers WHERE room = ?").bind(room.as_bytes().as_slice()).execute(db).await?;
+pub(crate) fn remove_marker(db: &Connection, room: &RoomId) -> Result<(), VaultError> {
+    db.run("DELETE FROM markers WHERE room = ?", params![room.as_bytes()])?;
     Ok(())
 }

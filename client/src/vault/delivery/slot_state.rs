@@ -2,10 +2,11 @@
 
 use posthouse_spec::slot::SlotKind;
 use posthouse_spec::{Epoch, Millis, RoomId, SlotChange, SlotTag, SlotVersion};
+use rusqlite::{Connection, params};
 
 use crate::error::VaultError;
 use crate::vault::db::columns::{code, id, int, number};
-use crate::vault::db::sql::{self, SqliteConnection};
+use crate::vault::db::sql::Sql as _;
 
 /// Number of epochs for each room whose slots can be decrypted.
 const MAX_KEYS: u64 = 32;
@@ -28,178 +29,143 @@ pub(crate) struct OwnSlot {
 }
 
 /// Marks a slot for an update.
-pub(crate) async fn want(db: &mut SqliteConnection, room: &RoomId, kind: SlotKind) -> Result<(), VaultError> {
-    sql::query(
+pub(crate) fn want(db: &Connection, room: &RoomId, kind: SlotKind) -> Result<(), VaultError> {
+    db.run(
         "INSERT INTO own_slots (room, kind, tag, wanted) VALUES (coalesce((SELECT current FROM rooms WHERE room = ?1), ?1), ?2, ?3, 1)
          ON CONFLICT (room, kind) DO UPDATE SET wanted = 1 WHERE wanted = 0",
-    )
-    .bind(room.as_bytes().as_slice())
-    .bind(int(kind.code()))
-    .bind(rand::random::<[u8; 16]>().as_slice())
-    .execute(db)
-    .await?;
+        params![room.as_bytes(), int(kind.code()), rand::random::<[u8; 16]>().as_slice()],
+    )?;
     Ok(())
 }
 
 /// Marks a slot to be written again, even if its content stays the same.
-pub(crate) async fn repeat(
-    db: &mut SqliteConnection,
-    room: &RoomId,
-    kind: SlotKind,
-) -> Result<(), VaultError> {
-    sql::query("UPDATE own_slots SET wanted = 1, said = NULL WHERE room = ? AND kind = ?")
-        .bind(room.as_bytes().as_slice())
-        .bind(int(kind.code()))
-        .execute(db)
-        .await?;
+pub(crate) fn repeat(db: &Connection, room: &RoomId, kind: SlotKind) -> Result<(), VaultError> {
+    db.run(
+        "UPDATE own_slots SET wanted = 1, said = NULL WHERE room = ? AND kind = ?",
+        params![room.as_bytes(), int(kind.code())],
+    )?;
     Ok(())
 }
 
 /// Marks all slots for an update.
-pub(crate) async fn want_all(db: &mut SqliteConnection) -> Result<(), VaultError> {
-    sql::query("UPDATE own_slots SET wanted = 1 WHERE wanted = 0").execute(&mut *db).await?;
-    want_present(db).await
+pub(crate) fn want_all(db: &Connection) -> Result<(), VaultError> {
+    db.run("UPDATE own_slots SET wanted = 1 WHERE wanted = 0", &[])?;
+    want_present(db)
 }
 
 /// Marks the last-seen slots for an update.
-async fn want_present(db: &mut SqliteConnection) -> Result<(), VaultError> {
-    for room in present_rooms(db).await? {
-        want(db, &room, SlotKind::LastSeen).await?;
+fn want_present(db: &Connection) -> Result<(), VaultError> {
+    for room in present_rooms(db)? {
+        want(db, &room, SlotKind::LastSeen)?;
     }
     Ok(())
 }
 
 /// Marks the slots for an update that the relay has not confirmed.
-pub(crate) async fn want_unstored(db: &mut SqliteConnection) -> Result<(), VaultError> {
-    sql::query("UPDATE own_slots SET wanted = 1 WHERE wanted = 0 AND stored < version").execute(db).await?;
+pub(crate) fn want_unstored(db: &Connection) -> Result<(), VaultError> {
+    db.run("UPDATE own_slots SET wanted = 1 WHERE wanted = 0 AND stored < version", &[])?;
     Ok(())
 }
 
 /// Returns slots that are marked for an update.
-pub(crate) async fn wanted(db: &mut SqliteConnection, limit: u32) -> Result<Vec<OwnSlot>, VaultError> {
-    let rows =
-        sql::query("SELECT * FROM own_slots WHERE wanted = 1 LIMIT +?").bind(limit).fetch_all(db).await?;
-    rows.iter()
-        .map(|row| {
-            Ok(OwnSlot {
-                room: id(row, "room", RoomId::from_slice)?,
-                kind: code(row, "kind", SlotKind::from_code)?,
-                tag: id(row, "tag", SlotTag::from_slice)?,
-                version: SlotVersion(number(row, "version")?),
-                stored: SlotVersion(number(row, "stored")?),
-                said: row.try_get("said")?,
-            })
+pub(crate) fn wanted(db: &Connection, limit: u32) -> Result<Vec<OwnSlot>, VaultError> {
+    db.all("SELECT * FROM own_slots WHERE wanted = 1 LIMIT +?", params![limit], |row| {
+        Ok(OwnSlot {
+            room: id(row, "room", RoomId::from_slice)?,
+            kind: code(row, "kind", SlotKind::from_code)?,
+            tag: id(row, "tag", SlotTag::from_slice)?,
+            version: SlotVersion(number(row, "version")?),
+            stored: SlotVersion(number(row, "stored")?),
+            said: row.get("said")?,
         })
-        .collect()
+    })
 }
 
 /// Removes the mark, and stores new content if there is any.
-pub(crate) async fn set_written(
-    db: &mut SqliteConnection,
+pub(crate) fn set_written(
+    db: &Connection,
     slot: &OwnSlot,
     said: Option<(SlotVersion, &[u8])>,
 ) -> Result<(), VaultError> {
     let (version, said) = said.unzip();
-    sql::query(
+    db.run(
         "UPDATE own_slots SET wanted = 0, version = coalesce(?, version), said = coalesce(?, said) WHERE room = ? AND kind = ?",
-    )
-    .bind(version.map(|version| int(version.0)))
-    .bind(said)
-    .bind(slot.room.as_bytes().as_slice())
-    .bind(int(slot.kind.code()))
-    .execute(db)
-    .await?;
+        params![version.map(|version| int(version.0)), said, slot.room.as_bytes(), int(slot.kind.code())],
+    )?;
     Ok(())
 }
 
 /// Records the version that the relay has confirmed.
-pub(crate) async fn set_stored(
-    db: &mut SqliteConnection,
+pub(crate) fn set_stored(
+    db: &Connection,
     room: &RoomId,
     kind: SlotKind,
     version: SlotVersion,
 ) -> Result<(), VaultError> {
-    sql::query("UPDATE own_slots SET stored = max(stored, ?) WHERE room = ? AND kind = ?")
-        .bind(int(version.0))
-        .bind(room.as_bytes().as_slice())
-        .bind(int(kind.code()))
-        .execute(db)
-        .await?;
+    db.run(
+        "UPDATE own_slots SET stored = max(stored, ?) WHERE room = ? AND kind = ?",
+        params![int(version.0), room.as_bytes(), int(kind.code())],
+    )?;
     Ok(())
 }
 
 /// Stores the slot key of an epoch, and deletes the oldest ones.
-pub(crate) async fn keep_key(
-    db: &mut SqliteConnection,
+pub(crate) fn keep_key(
+    db: &Connection,
     room: &RoomId,
     epoch: Epoch,
     key: &[u8; 32],
 ) -> Result<(), VaultError> {
-    sql::query("INSERT OR REPLACE INTO slot_keys (room, epoch, key) VALUES (?, ?, ?)")
-        .bind(room.as_bytes().as_slice())
-        .bind(int(epoch.0))
-        .bind(key.as_slice())
-        .execute(&mut *db)
-        .await?;
-    sql::query("DELETE FROM slot_keys WHERE room = ? AND epoch <= ?")
-        .bind(room.as_bytes().as_slice())
-        .bind(int(epoch.0) - int(MAX_KEYS))
-        .execute(db)
-        .await?;
+    db.run(
+        "INSERT OR REPLACE INTO slot_keys (room, epoch, key) VALUES (?, ?, ?)",
+        params![room.as_bytes(), int(epoch.0), key.as_slice()],
+    )?;
+    db.run(
+        "DELETE FROM slot_keys WHERE room = ? AND epoch <= ?",
+        params![room.as_bytes(), int(epoch.0) - int(MAX_KEYS)],
+    )?;
     Ok(())
 }
 
 /// Returns the slot key of an epoch.
-pub(crate) async fn key(
-    db: &mut SqliteConnection,
-    room: &RoomId,
-    epoch: Epoch,
-) -> Result<Option<[u8; 32]>, VaultError> {
-    let row = sql::query("SELECT key FROM slot_keys WHERE room = ? AND epoch = ?")
-        .bind(room.as_bytes().as_slice())
-        .bind(int(epoch.0))
-        .fetch_optional(db)
-        .await?;
-    row.map(|row| id(&row, "key", |bytes| bytes.try_into().ok())).transpose()
+pub(crate) fn key(db: &Connection, room: &RoomId, epoch: Epoch) -> Result<Option<[u8; 32]>, VaultError> {
+    db.optional(
+        "SELECT key FROM slot_keys WHERE room = ? AND epoch = ?",
+        params![room.as_bytes(), int(epoch.0)],
+        |row| id(row, "key", |bytes| bytes.try_into().ok()),
+    )
 }
 
 /// Returns the position of the last slot change that is stored in the vault.
-pub(crate) async fn seen(db: &mut SqliteConnection) -> Result<SlotChange, VaultError> {
-    let row = sql::query("SELECT seen FROM slot_state").fetch_one(db).await?;
-    Ok(SlotChange(number(&row, "seen")?))
+pub(crate) fn seen(db: &Connection) -> Result<SlotChange, VaultError> {
+    db.one("SELECT seen FROM slot_state", &[], |row| Ok(SlotChange(number(row, "seen")?)))
 }
 
 /// Records that all slot changes up to a position are stored in the vault.
-pub(crate) async fn set_seen(db: &mut SqliteConnection, seen: SlotChange) -> Result<(), VaultError> {
-    sql::query("UPDATE slot_state SET seen = ?").bind(int(seen.0)).execute(db).await?;
+pub(crate) fn set_seen(db: &Connection, seen: SlotChange) -> Result<(), VaultError> {
+    db.run("UPDATE slot_state SET seen = ?", params![int(seen.0)])?;
     Ok(())
 }
 
 /// Returns the time at which the user was last active, rounded.
-pub(crate) async fn active(db: &mut SqliteConnection) -> Result<Millis, VaultError> {
-    let row = sql::query("SELECT active FROM slot_state").fetch_one(db).await?;
-    Ok(Millis(number(&row, "active")?))
+pub(crate) fn active(db: &Connection) -> Result<Millis, VaultError> {
+    db.one("SELECT active FROM slot_state", &[], |row| Ok(Millis(number(row, "active")?)))
 }
 
 /// Stores the time at which the user was last active, which must be rounded. A new one is published
 /// to contacts.
-pub(crate) async fn set_active(db: &mut SqliteConnection, at: Millis) -> Result<(), VaultError> {
-    let done = sql::query("UPDATE slot_state SET active = ?1 WHERE active < ?1")
-        .bind(int(at.0))
-        .execute(&mut *db)
-        .await?;
-    if done.rows_affected() == 0 { Ok(()) } else { want_present(db).await }
+pub(crate) fn set_active(db: &Connection, at: Millis) -> Result<(), VaultError> {
+    let done = db.run("UPDATE slot_state SET active = ?1 WHERE active < ?1", params![int(at.0)])?;
+    if done == 0 { Ok(()) } else { want_present(db) }
 }
 
 /// Returns the direct rooms with contacts that have the latest messages.
-async fn present_rooms(db: &mut SqliteConnection) -> Result<Vec<RoomId>, VaultError> {
-    let rows = sql::query(
+fn present_rooms(db: &Connection) -> Result<Vec<RoomId>, VaultError> {
+    db.all(
         "SELECT r.room AS room FROM rooms r JOIN contacts c ON c.account = r.peer AND c.consent = 1
          WHERE r.state = 'active' ORDER BY
              (SELECT m.moment FROM messages m WHERE m.room = r.room ORDER BY m.rank DESC, m.moment DESC LIMIT 1) DESC LIMIT +?",
+        params![PRESENT_ROOMS],
+        |row| id(row, "room", RoomId::from_slice),
     )
-    .bind(PRESENT_ROOMS)
-    .fetch_all(db)
-    .await?;
-    rows.iter().map(|row| id(row, "room", RoomId::from_slice)).collect()
 }

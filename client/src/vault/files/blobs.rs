@@ -1,10 +1,11 @@
 //! Which blobs have chunks in the folder, and which of them to delete for others.
 
 use posthouse_spec::{BlobName, Millis};
+use rusqlite::{Connection, Row, params};
 
 use crate::error::VaultError;
-use crate::vault::db::columns::{id, int, number};
-use crate::vault::db::sql::{self, SqliteConnection, SqliteRow};
+use crate::vault::db::columns::{bytes, id, int, number};
+use crate::vault::db::sql::{Sql as _, first};
 
 /// A blob with chunks in the folder.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -17,8 +18,8 @@ pub(crate) struct BlobRow {
     pub(crate) bytes: u64,
 }
 
-fn read(row: &SqliteRow) -> Result<BlobRow, VaultError> {
-    let chunks: &[u8] = row.try_get("chunks")?;
+fn read(row: &Row<'_>) -> Result<BlobRow, VaultError> {
+    let chunks = bytes(row, "chunks")?;
     Ok(BlobRow {
         blob: id(row, "blob", BlobName::from_slice)?,
         chunks: chunks.chunks(BlobName::LEN).filter_map(BlobName::from_slice).collect(),
@@ -27,55 +28,34 @@ fn read(row: &SqliteRow) -> Result<BlobRow, VaultError> {
 }
 
 /// Stores a blob, or that it was used. It is not `complete` while it is downloaded or read.
-pub(crate) async fn put(
-    db: &mut SqliteConnection,
-    blob: &BlobRow,
-    complete: bool,
-    now: Millis,
-) -> Result<(), VaultError> {
+pub(crate) fn put(db: &Connection, blob: &BlobRow, complete: bool, now: Millis) -> Result<(), VaultError> {
     let chunks: Vec<u8> = blob.chunks.iter().flat_map(|chunk| *chunk.as_bytes()).collect();
-    sql::query(
+    db.run(
         "INSERT INTO blobs (blob, chunks, bytes, used, complete) VALUES (?, ?, ?, ?, ?)
          ON CONFLICT (blob) DO UPDATE SET used = excluded.used, complete = excluded.complete",
-    )
-    .bind(blob.blob.as_bytes().as_slice())
-    .bind(chunks)
-    .bind(int(blob.bytes))
-    .bind(int(now.0))
-    .bind(complete)
-    .execute(db)
-    .await?;
+        params![blob.blob.as_bytes(), chunks, int(blob.bytes), int(now.0), complete],
+    )?;
     Ok(())
 }
 
 /// Returns a blob.
-pub(crate) async fn find(db: &mut SqliteConnection, blob: &BlobName) -> Result<Option<BlobRow>, VaultError> {
-    let row = sql::query("SELECT * FROM blobs WHERE blob = ?")
-        .bind(blob.as_bytes().as_slice())
-        .fetch_optional(db)
-        .await?;
-    row.as_ref().map(read).transpose()
+pub(crate) fn find(db: &Connection, blob: &BlobName) -> Result<Option<BlobRow>, VaultError> {
+    db.optional("SELECT * FROM blobs WHERE blob = ?", params![blob.as_bytes()], read)
 }
 
 /// Returns the number of different files in all messages.
-pub(crate) async fn count_in_messages(db: &mut SqliteConnection) -> Result<u64, VaultError> {
-    let row = sql::query("SELECT count(DISTINCT blob) AS files FROM file_references").fetch_one(db).await?;
-    number(&row, "files")
+pub(crate) fn count_in_messages(db: &Connection) -> Result<u64, VaultError> {
+    db.one("SELECT count(DISTINCT blob) AS files FROM file_references", &[], |row| number(row, "files"))
 }
 
 /// Returns the blobs of messages. Some of their chunks may not be in the folder.
-pub(crate) async fn of_messages(db: &mut SqliteConnection) -> Result<Vec<BlobRow>, VaultError> {
-    let rows =
-        sql::query("SELECT * FROM blobs WHERE blob IN (SELECT blob FROM file_references) ORDER BY used")
-            .fetch_all(db)
-            .await?;
-    rows.iter().map(read).collect()
+pub(crate) fn of_messages(db: &Connection) -> Result<Vec<BlobRow>, VaultError> {
+    db.all("SELECT * FROM blobs WHERE blob IN (SELECT blob FROM file_references) ORDER BY used", &[], read)
 }
 
 /// Returns all chunks that belong to a blob.
-pub(crate) async fn all_chunks(db: &mut SqliteConnection) -> Result<Vec<BlobName>, VaultError> {
-    let rows = sql::query("SELECT * FROM blobs").fetch_all(db).await?;
-    let blobs: Vec<BlobRow> = rows.iter().map(read).collect::<Result<_, _>>()?;
+pub(crate) fn all_chunks(db: &Connection) -> Result<Vec<BlobName>, VaultError> {
+    let blobs: Vec<BlobRow> = db.all("SELECT * FROM blobs", &[], read)?;
     Ok(blobs.into_iter().flat_map(|blob| blob.chunks).collect())
 }
 
@@ -84,41 +64,35 @@ pub(crate) async fn all_chunks(db: &mut SqliteConnection) -> Result<Vec<BlobName
 ///
 /// These stay, and do not count: blobs that wait to be uploaded, those of failed messages, unfinished downloads and one large
 /// file that were used since `recent`, and files that were imported or added to the notes to self here, which nobody else may have.
-pub(crate) async fn take_unused(
-    db: &mut SqliteConnection,
-    limit: u64,
-    recent: Millis,
-) -> Result<Vec<BlobRow>, VaultError> {
-    let rows =
-        sql::query("DELETE FROM blobs WHERE used = 0 AND blob NOT IN (SELECT blob FROM uploads) RETURNING *")
-            .fetch_all(&mut *db)
-            .await?;
-    let mut taken: Vec<BlobRow> = rows.iter().map(read).collect::<Result<_, _>>()?;
-    let all: i64 = sql::query_scalar("SELECT coalesce(sum(bytes), 0) FROM blobs WHERE imported = 0")
-        .fetch_one(&mut *db)
-        .await?;
+pub(crate) fn take_unused(db: &Connection, limit: u64, recent: Millis) -> Result<Vec<BlobRow>, VaultError> {
+    let mut taken: Vec<BlobRow> = db.all(
+        "DELETE FROM blobs WHERE used = 0 AND blob NOT IN (SELECT blob FROM uploads) RETURNING *",
+        &[],
+        read,
+    )?;
+    let all: i64 = db.one("SELECT coalesce(sum(bytes), 0) FROM blobs WHERE imported = 0", &[], first)?;
     if all.unsigned_abs() <= limit {
         return Ok(taken);
     }
-    let rows = sql::query(
+    let large = limit / 4;
+    let (mut total, mut has_spared) = (0, false);
+    let candidates = db.all(
         "SELECT id, bytes, used FROM blobs WHERE imported = 0 AND (complete = 1 OR used < ?) AND blob NOT IN (SELECT blob FROM uploads)
              AND NOT EXISTS (SELECT 1 FROM file_references f CROSS JOIN messages m ON m.local = f.local
                  WHERE f.blob = blobs.blob AND (m.state = 'failed' OR (m.room = m.peer AND m.received IS NULL)))
          ORDER BY bytes > ?, used DESC",
-    );
-    let large = limit / 4;
-    let (mut total, mut has_spared) = (0, false);
-    for row in rows.bind(int(recent.0)).bind(int(large)).fetch_all(&mut *db).await? {
-        let bytes = number(&row, "bytes")?;
+        params![int(recent.0), int(large)],
+        |row| Ok((number(row, "id")?, number(row, "bytes")?, number(row, "used")?)),
+    )?;
+    for (id, bytes, used) in candidates {
         // It may be played again, or backed up.
-        if !has_spared && large < bytes && bytes <= limit && number(&row, "used")? >= recent.0 {
+        if !has_spared && large < bytes && bytes <= limit && used >= recent.0 {
             has_spared = true;
             continue;
         }
         total += bytes;
         if total > limit {
-            let delete = sql::query("DELETE FROM blobs WHERE id = ? RETURNING *");
-            taken.push(read(&delete.bind(int(number(&row, "id")?)).fetch_one(&mut *db).await?)?);
+            taken.push(db.one("DELETE FROM blobs WHERE id = ? RETURNING *", params![int(id)], read)?);
         }
     }
     Ok(taken)

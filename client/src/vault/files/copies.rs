@@ -6,6 +6,7 @@ use std::io::ErrorKind;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
+use rusqlite::{Connection, params};
 use sha2::{Digest as _, Sha256};
 
 use crate::error::VaultError;
@@ -13,7 +14,7 @@ use crate::profile::Profile;
 use crate::system::runtime_folder;
 use crate::vault::db::columns::int;
 use crate::vault::db::file::{file_error, make_dir, parent_dir};
-use crate::vault::db::sql::{self, SqliteConnection};
+use crate::vault::db::sql::{Sql as _, first};
 
 /// Maximum age of a copy.
 const LIFETIME: Duration = Duration::from_secs(24 * 60 * 60);
@@ -101,9 +102,8 @@ impl Entry {
 }
 
 /// Returns whether a message still has files.
-pub(crate) async fn has_files(db: &mut SqliteConnection, local: u64) -> Result<bool, VaultError> {
-    let exists = sql::query_scalar("SELECT EXISTS (SELECT 1 FROM file_references WHERE local = ?)");
-    Ok(exists.bind(int(local)).fetch_one(db).await?)
+pub(crate) fn has_files(db: &Connection, local: u64) -> Result<bool, VaultError> {
+    db.one("SELECT EXISTS (SELECT 1 FROM file_references WHERE local = ?)", params![int(local)], first)
 }
 
 /// Deletes a file or a folder, if it exists.

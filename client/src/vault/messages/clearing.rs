@@ -1,12 +1,13 @@
 //! Deletes the messages of a conversation, here and in the same way on the account's other devices.
 
 use posthouse_spec::{Alias, Millis};
+use rusqlite::{Connection, params};
 use serde::{Deserialize, Serialize};
 
 use super::{actions, order};
 use crate::error::VaultError;
 use crate::vault::db::columns::{int, number, optional_number};
-use crate::vault::db::sql::{self, SqliteConnection};
+use crate::vault::db::sql::Sql as _;
 
 /// How far a conversation was cleared: the value of the record `cleared/CONVERSATION`.
 ///
@@ -38,33 +39,35 @@ macro_rules! settled {
 
 /// Deletes all messages that do not wait to be sent. Returns their number, and `before` moved past them.
 /// Those from other programs can be millions, and are [deleted in steps](super::imported::clear).
-pub(crate) async fn all(
-    db: &mut SqliteConnection,
+pub(crate) fn all(
+    db: &Connection,
     conversation: Option<&[u8]>,
     alias: Option<&Alias>,
     before: Cleared,
 ) -> Result<(u64, Cleared), VaultError> {
     let alias = alias.map(ToString::to_string);
-    let last = sql::query(settled!(
-        "max(iif(kind = 'text' AND outgoing = 0, sent, NULL)) AS received,
+    let (received, written) = db.one(
+        settled!(
+            "max(iif(kind = 'text' AND outgoing = 0, sent, NULL)) AS received,
          max(iif(kind = 'room' OR outgoing = 1, moment, NULL)) AS written",
-        "AND rank = 4611686018427387904 AND state <> 'failed'"
-    ));
-    let last = last.bind(conversation).bind(&alias).fetch_one(&mut *db).await?;
+            "AND rank = 4611686018427387904 AND state <> 'failed'"
+        ),
+        params![conversation, &alias],
+        |row| Ok((optional_number(row, "received")?, optional_number(row, "written")?)),
+    )?;
     let cleared = Cleared {
-        received: before.received.max(Millis(optional_number(&last, "received")?.unwrap_or_default())),
-        written: before.written.max(order::time(optional_number(&last, "written")?.unwrap_or_default())),
+        received: before.received.max(Millis(received.unwrap_or_default())),
+        written: before.written.max(order::time(written.unwrap_or_default())),
         at: before.at,
     };
-    let rows = sql::query(settled!("local", "AND details -> 'origin' IS NULL"))
-        .bind(conversation)
-        .bind(&alias)
-        .fetch_all(&mut *db)
-        .await?;
-    for row in &rows {
-        actions::hide(&mut *db, number(row, "local")?).await?;
+    let locals =
+        db.all(settled!("local", "AND details -> 'origin' IS NULL"), params![conversation, &alias], |row| {
+            number(row, "local")
+        })?;
+    for &local in &locals {
+        actions::hide(db, local)?;
     }
-    Ok((rows.len() as u64, cleared))
+    Ok((locals.len() as u64, cleared))
 }
 
 /// Deletes the messages that another device has cleared, among the local numbers from `first` to `last`. `at_here` is the
@@ -72,34 +75,35 @@ pub(crate) async fn all(
 ///
 /// A failed message stays: the user could not see it on the other device. So does an imported one, whose date does not tell
 /// whether it was there.
-pub(crate) async fn follow(
-    db: &mut SqliteConnection,
+pub(crate) fn follow(
+    db: &Connection,
     conversation: &[u8],
     cleared: &Cleared,
     at_here: Millis,
     (first, last): (u64, u64),
 ) -> Result<bool, VaultError> {
-    let rows = sql::query(
+    let locals = db.all(
         "SELECT local FROM messages WHERE local BETWEEN ?6 AND ?7 AND coalesce(peer, room) = ?1
-             AND kind IN ('text', 'room') AND state NOT IN ('queued', 'sealed', 'failed') AND CASE
-                 WHEN rank < 4611686018427387904 THEN FALSE
-                 WHEN kind = 'text' AND outgoing = 0 THEN sent <= min(?2, ?4)
-                 WHEN moment >> 20 > ?3 THEN FALSE
-                 WHEN kind = 'room' THEN TRUE
-                 WHEN received IS NOT NULL THEN sent <= ?4
-                 ELSE local NOT IN (SELECT local FROM seals WHERE sealed > ?5) END",
-    )
-    .bind(conversation)
-    .bind(int(cleared.received.0))
-    .bind(int(cleared.written.0))
-    .bind(int(cleared.at.0))
-    .bind(int(at_here.0))
-    .bind(int(first))
-    .bind(int(last))
-    .fetch_all(&mut *db)
-    .await?;
-    for row in &rows {
-        actions::hide(&mut *db, number(row, "local")?).await?;
+         AND kind IN ('text', 'room') AND state NOT IN ('queued', 'sealed', 'failed') AND CASE
+             WHEN rank < 4611686018427387904 THEN FALSE
+             WHEN kind = 'text' AND outgoing = 0 THEN sent <= min(?2, ?4)
+             WHEN moment >> 20 > ?3 THEN FALSE
+             WHEN kind = 'room' THEN TRUE
+             WHEN received IS NOT NULL THEN sent <= ?4
+             ELSE local NOT IN (SELECT local FROM seals WHERE sealed > ?5) END",
+        params![
+            conversation,
+            int(cleared.received.0),
+            int(cleared.written.0),
+            int(cleared.at.0),
+            int(at_here.0),
+            int(first),
+            int(last),
+        ],
+        |row| number(row, "local"),
+    )?;
+    for &local in &locals {
+        actions::hide(db, local)?;
     }
-    Ok(!rows.is_empty())
+    Ok(!locals.is_empty())
 }

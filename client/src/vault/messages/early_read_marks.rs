@@ -1,10 +1,11 @@
 //! Table of the read marks of other devices that have overtaken postponed messages.
 
 use posthouse_spec::{Millis, RoomId};
+use rusqlite::{Connection, Row, params};
 
 use crate::error::VaultError;
 use crate::vault::db::columns::{id, int, number};
-use crate::vault::db::sql::{self, SqliteConnection};
+use crate::vault::db::sql::Sql as _;
 
 pub(crate) struct ReadMark {
     pub(crate) chat: RoomId,
@@ -14,29 +15,23 @@ pub(crate) struct ReadMark {
     pub(crate) time: Millis,
 }
 
-pub(crate) async fn put(db: &mut SqliteConnection, mark: &ReadMark) -> Result<(), VaultError> {
-    let query = sql::query("INSERT OR REPLACE INTO early_read_marks VALUES (?, ?, ?)");
-    query
-        .bind(mark.chat.as_bytes().as_slice())
-        .bind(int(mark.until.0))
-        .bind(int(mark.time.0))
-        .execute(db)
-        .await?;
+pub(crate) fn put(db: &Connection, mark: &ReadMark) -> Result<(), VaultError> {
+    db.run(
+        "INSERT OR REPLACE INTO early_read_marks VALUES (?, ?, ?)",
+        params![mark.chat.as_bytes(), int(mark.until.0), int(mark.time.0)],
+    )?;
     Ok(())
 }
 
-pub(crate) async fn all(db: &mut SqliteConnection) -> Result<Vec<ReadMark>, VaultError> {
-    let read = |row| {
-        let (until, time) = (Millis(number(&row, "until")?), Millis(number(&row, "time")?));
-        Ok(ReadMark { chat: id(&row, "chat", RoomId::from_slice)?, until, time })
+pub(crate) fn all(db: &Connection) -> Result<Vec<ReadMark>, VaultError> {
+    let read = |row: &Row<'_>| {
+        let (until, time) = (Millis(number(row, "until")?), Millis(number(row, "time")?));
+        Ok(ReadMark { chat: id(row, "chat", RoomId::from_slice)?, until, time })
     };
-    sql::query("SELECT * FROM early_read_marks").fetch_all(db).await?.into_iter().map(read).collect()
+    db.all("SELECT * FROM early_read_marks", &[], read)
 }
 
-pub(crate) async fn remove(db: &mut SqliteConnection, chat: &RoomId) -> Result<(), VaultError> {
-    sql::query("DELETE FROM early_read_marks WHERE chat = ?")
-        .bind(chat.as_bytes().as_slice())
-        .execute(db)
-        .await?;
+pub(crate) fn remove(db: &Connection, chat: &RoomId) -> Result<(), VaultError> {
+    db.run("DELETE FROM early_read_marks WHERE chat = ?", params![chat.as_bytes()])?;
     Ok(())
 }

@@ -5,6 +5,7 @@
 
 use posthouse_spec::room::{RoomKind, Suite};
 use posthouse_spec::{AccountId, Alias, MessageId, Millis, RoomId};
+use rusqlite::{Connection, Row, params};
 use serde::{Deserialize, Serialize};
 
 use super::{imports, order, search_forms};
@@ -18,7 +19,8 @@ use crate::model::room_summary::RoomSummary;
 use crate::vault::account::owner::Owner;
 use crate::vault::account::records;
 use crate::vault::db::columns::{int, json, json_column, number};
-use crate::vault::db::sql::{self, SqliteConnection};
+use crate::vault::db::handle::Database;
+use crate::vault::db::sql::{Sql as _, first};
 
 /// The end of the id of a chat that exists only as an import.
 const READ_ONLY: &[u8; 8] = b"imported";
@@ -110,21 +112,16 @@ impl ForeignMessage {
 
 /// Checks that the user has not deleted a message, and that it is not here with its text and as many files. If their content comes
 /// with it, only files count that are on this device: the one that had them may be lost.
-pub(crate) async fn is_new(
-    db: &mut SqliteConnection,
-    message: &ForeignMessage,
-    files: usize,
-) -> Result<bool, VaultError> {
-    let query = sql::query_scalar(
+pub(crate) fn is_new(db: &Connection, message: &ForeignMessage, files: usize) -> Result<bool, VaultError> {
+    db.one(
         "SELECT NOT EXISTS (SELECT 1 FROM records WHERE name = 'hidden/' || lower(hex(?1)) AND value IS NOT NULL)
          AND NOT EXISTS (SELECT 1 FROM messages WHERE id = ?1 AND (rank = 1 << 62 OR kind <> 'control'
              AND (text IS NOT ?4 OR text IS ?5)
              AND ?2 <= (SELECT count(*) FROM file_references f
                  WHERE f.local = messages.local AND (NOT ?3 OR EXISTS (SELECT 1 FROM blobs b WHERE b.blob = f.blob)))))",
-    );
-    let query =
-        query.bind(message.id.as_bytes().as_slice()).bind(int(files as u64)).bind(message.has_content);
-    Ok(query.bind(ABSENT).bind(&message.text).fetch_one(db).await?)
+        params![message.id.as_bytes(), int(files as u64), message.has_content, ABSENT, &message.text],
+        first,
+    )
 }
 
 /// The result of [`store`].
@@ -143,34 +140,40 @@ fn caption(text: &str, has_files: bool) -> String {
 }
 
 /// Stores a message if it [is new](is_new). One that is only completed keeps its place and author, and stays with its first import.
-pub(crate) async fn store(
-    db: &mut SqliteConnection,
+pub(crate) fn store(
+    db: &Connection,
     owner: &Owner,
     message: &ForeignMessage,
 ) -> Result<Option<Stored>, VaultError> {
-    if !is_new(db, message, message.files.len()).await? {
+    if !is_new(db, message, message.files.len())? {
         return Ok(None);
     }
     let (id, place) = (message.id.as_bytes().as_slice(), &message.place);
     let (mut origin, mut is_own, mut rank, mut text, mut was_here) =
         (message.origin.clone(), message.is_own, message.rank, message.text.clone(), false);
-    if let Some(row) = sql::query("SELECT details, outgoing, rank, text FROM messages WHERE id = ?")
-        .bind(id)
-        .fetch_optional(db)
-        .await?
-    {
-        if let Some(Details { origin: Some(first), files, .. }) = json(&row, "details")? {
-            (origin, rank, was_here) = (first, Millis(number(&row, "rank")?), true);
-            is_own = row.try_get("outgoing")?;
+    let read = |row: &Row<'_>| {
+        Ok((
+            json(row, "details")?,
+            number(row, "rank")?,
+            row.get("outgoing")?,
+            row.get::<_, Option<String>>("text")?,
+        ))
+    };
+    let stored =
+        db.optional("SELECT details, outgoing, rank, text FROM messages WHERE id = ?", params![id], read)?;
+    if let Some((details, stored_rank, is_outgoing, stored_text)) = stored {
+        if let Some(Details { origin: Some(first), files, .. }) = details {
+            (origin, rank, was_here) = (first, Millis(stored_rank), true);
+            is_own = is_outgoing;
             // An iPhone leaves out most captions when it exports the media.
-            if let (Some(""), Some(earlier)) = (text.as_deref(), row.try_get::<Option<String>, _>("text")?) {
+            if let (Some(""), Some(earlier)) = (text.as_deref(), stored_text) {
                 text = Some(caption(&earlier, !files.is_empty()));
             }
         }
-        sql::query("DELETE FROM messages WHERE id = ?").bind(id).execute(db).await?;
+        db.run("DELETE FROM messages WHERE id = ?", params![id])?;
     }
     if let Some(room) = place.room.filter(|room| room.as_bytes().ends_with(READ_ONLY)) {
-        create_room(db, owner, &room, message).await?;
+        create_room(db, owner, &room, message)?;
     }
     let details = Details {
         forwarded: message.forwarded,
@@ -178,80 +181,68 @@ pub(crate) async fn store(
         origin: Some(origin),
         ..Details::default()
     };
-    let insert = sql::query(
+    let inserted = db.insert(
         "INSERT INTO messages (room, peer, to_alias, id, outgoing, sent, received, text, rank, moment,
              kind, about, details, edited, deleted, state)
          VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10, ?11, ?12, ?13,
              iif(?14, ?6, NULL), iif(?8 IS NULL, ?6, NULL), iif(?5, 'accepted', 'received'))",
-    );
-    let inserted = insert
-        .bind(place.room.as_ref().map(|room| room.as_bytes().as_slice()))
-        .bind(place.peer.as_ref().map(|peer| peer.as_bytes().as_slice()))
-        .bind(place.alias.as_ref().map(ToString::to_string))
-        .bind(id)
-        .bind(is_own)
-        .bind(int(message.sent.0))
-        .bind(int(message.imported.0))
-        .bind(&text)
-        .bind(int(rank.0))
-        .bind(order::of_imported(rank, 0))
-        .bind(message.kind.name())
-        .bind(message.answers.as_ref().map(|id| id.as_bytes().as_slice()))
-        .bind(json_column(&details)?)
-        .bind(message.edited)
-        .execute(db)
-        .await?;
-    Ok(inserted.new_row().map(|local| Stored { local, was_here }))
+        params![
+            place.room.as_ref().map(|room| room.as_bytes().as_slice()),
+            place.peer.as_ref().map(|peer| peer.as_bytes().as_slice()),
+            place.alias.as_ref().map(ToString::to_string),
+            id,
+            is_own,
+            int(message.sent.0),
+            int(message.imported.0),
+            &text,
+            int(rank.0),
+            order::of_imported(rank, 0),
+            message.kind.name(),
+            message.answers.as_ref().map(|id| id.as_bytes().as_slice()),
+            json_column(&details)?,
+            message.edited,
+        ],
+    )?;
+    Ok(inserted.map(|local| Stored { local, was_here }))
 }
 
 /// Of two devices that have imported one message at the same time, the import with the lower id gets it. So all remove the same.
-pub(crate) async fn settle_import(
-    db: &mut SqliteConnection,
-    message: &ForeignMessage,
-) -> Result<(), VaultError> {
-    sql::query(
+pub(crate) fn settle_import(db: &Connection, message: &ForeignMessage) -> Result<(), VaultError> {
+    db.run(
         "UPDATE messages SET details = json_set(details, '$.origin.import', ?2)
          WHERE id = ?1 AND details ->> '$.origin.import' > ?2",
-    )
-    .bind(message.id.as_bytes().as_slice())
-    .bind(&message.origin.import)
-    .execute(db)
-    .await?;
+        params![message.id.as_bytes(), &message.origin.import],
+    )?;
     Ok(())
 }
 
 /// Creates a group that is over, unless it exists. So lists, backups and earlier versions need no other kind of chat.
-async fn create_room(
-    db: &mut SqliteConnection,
+fn create_room(
+    db: &Connection,
     owner: &Owner,
     room: &RoomId,
     first: &ForeignMessage,
 ) -> Result<(), VaultError> {
     let room = room.as_bytes().as_slice();
-    if sql::query_scalar("SELECT EXISTS (SELECT 1 FROM rooms WHERE room = ?)")
-        .bind(room)
-        .fetch_one(db)
-        .await?
-    {
+    if db.exists("SELECT 1 FROM rooms WHERE room = ?", params![room])? {
         return Ok(());
     }
-    sql::query(
+    db.run(
         "INSERT INTO rooms (room, kind, suite, state, hub, epoch, first_epoch, reason, created)
          VALUES (?, ?, ?, 'left', ?, 0, 0, ?, ?)",
-    )
-    .bind(room)
-    .bind(int(RoomKind::Group.code()))
-    .bind(int(Suite::ALL[0].code()))
-    .bind(owner.alias.domain.as_str())
-    .bind(RoomSummary::IMPORTED)
-    .bind(int(first.imported.0))
-    .execute(db)
-    .await?;
-    sql::query("REPLACE INTO room_infos (room, version, id, name, description) VALUES (?1, 0, ?1, ?2, '')")
-        .bind(room)
-        .bind(first.place.name.as_ref().unwrap_or(&first.origin.program))
-        .execute(db)
-        .await?;
+        params![
+            room,
+            int(RoomKind::Group.code()),
+            int(Suite::ALL[0].code()),
+            owner.alias.domain.as_str(),
+            RoomSummary::IMPORTED,
+            int(first.imported.0),
+        ],
+    )?;
+    db.run(
+        "REPLACE INTO room_infos (room, version, id, name, description) VALUES (?1, 0, ?1, ?2, '')",
+        params![room, first.place.name.as_ref().unwrap_or(&first.origin.program)],
+    )?;
     Ok(())
 }
 
@@ -265,24 +256,24 @@ macro_rules! in_conversation {
 }
 
 /// Checks whether a conversation has messages from another program.
-pub(crate) async fn any_in(db: &mut SqliteConnection, conversation: &[u8]) -> Result<bool, VaultError> {
-    Ok(sql::query(in_conversation!()).bind(conversation).bind(i64::MAX).fetch_optional(db).await?.is_some())
+pub(crate) fn any_in(db: &Connection, conversation: &[u8]) -> Result<bool, VaultError> {
+    db.exists(in_conversation!(), params![conversation, i64::MAX])
 }
 
 /// Leaves the messages of a conversation that were imported until a time to [`remove_some`]. Returns their number.
-pub(crate) async fn clear(
-    db: &mut SqliteConnection,
-    conversation: &[u8],
-    at: Millis,
-) -> Result<u64, VaultError> {
-    let count = sql::query_scalar::<i64>(concat!("SELECT count(*) FROM (", in_conversation!(), ")"));
-    let count = count.bind(conversation).bind(int(at.0)).fetch_one(db).await?.unsigned_abs();
+pub(crate) fn clear(db: &Connection, conversation: &[u8], at: Millis) -> Result<u64, VaultError> {
+    let count = db
+        .one(
+            concat!("SELECT count(*) FROM (", in_conversation!(), ")"),
+            params![conversation, int(at.0)],
+            first::<i64>,
+        )?
+        .unsigned_abs();
     if count > 0 {
-        sql::query("INSERT INTO cleared_imports (conversation, at) VALUES (?, ?)")
-            .bind(conversation)
-            .bind(int(at.0))
-            .execute(db)
-            .await?;
+        db.run(
+            "INSERT INTO cleared_imports (conversation, at) VALUES (?, ?)",
+            params![conversation, int(at.0)],
+        )?;
     }
     Ok(count)
 }
@@ -292,23 +283,19 @@ pub(crate) fn record(import: &str) -> String {
     format!("import/{import}")
 }
 
-pub(crate) async fn set_record(
-    db: &mut SqliteConnection,
+pub(crate) fn set_record(
+    db: &Connection,
     import: &str,
     value: &ImportRecord,
     now: Millis,
 ) -> Result<(), VaultError> {
     let value = serde_json::to_string(value).map_err(|error| VaultError::Content(error.to_string()))?;
-    records::set(db, &record(import), Some(value), now).await
+    records::set(db, &record(import), Some(value), now)
 }
 
 /// Lists the import of a message from an own export, if it is unknown or was removed.
-pub(crate) async fn revive(
-    db: &mut SqliteConnection,
-    origin: &Origin,
-    now: Millis,
-) -> Result<(), VaultError> {
-    if records::find(db, &record(&origin.import)).await?.is_some_and(|record| record.value.is_some()) {
+pub(crate) fn revive(db: &Connection, origin: &Origin, now: Millis) -> Result<(), VaultError> {
+    if records::find(db, &record(&origin.import))?.is_some_and(|record| record.value.is_some()) {
         return Ok(());
     }
     let value = ImportRecord {
@@ -317,32 +304,36 @@ pub(crate) async fn revive(
         time: now,
         complete: true,
     };
-    set_record(db, &origin.import, &value, now).await
+    set_record(db, &origin.import, &value, now)
 }
 
-pub(crate) async fn is_removed(db: &mut SqliteConnection, import: &str) -> Result<bool, VaultError> {
-    Ok(records::find(db, &record(import)).await?.is_some_and(|record| record.value.is_none()))
+pub(crate) fn is_removed(db: &Connection, import: &str) -> Result<bool, VaultError> {
+    Ok(records::find(db, &record(import))?.is_some_and(|record| record.value.is_none()))
 }
 
 /// Returns the imports, the oldest first.
-pub(crate) async fn list(db: &mut SqliteConnection) -> Result<Vec<PastImport>, VaultError> {
-    let query = sql::query(
-        "SELECT substr(name, 8) AS import, value, (SELECT count(*) FROM messages INDEXED BY messages_of_import
-            WHERE account IS NULL AND details ->> '$.origin.import' = substr(r.name, 8)) AS messages
-         FROM records r WHERE name GLOB 'import/*' AND value IS NOT NULL ORDER BY value ->> 'time'");
+pub(crate) fn list(db: &Connection) -> Result<Vec<PastImport>, VaultError> {
     let mut all = Vec::new();
-    for row in query.fetch_all(db).await? {
-        if let Ok(Some(ImportRecord { program, name, time, complete })) = json(&row, "value") {
+    let take = |row: &Row<'_>| {
+        if let Ok(Some(ImportRecord { program, name, time, complete })) = json(row, "value") {
             all.push(PastImport {
-                import: row.try_get("import")?,
+                import: row.get("import")?,
                 program,
                 name,
                 time,
                 complete,
-                messages: number(&row, "messages")?,
+                messages: number(row, "messages")?,
             });
         }
-    }
+        Ok(())
+    };
+    db.each(
+        "SELECT substr(name, 8) AS import, value, (SELECT count(*) FROM messages INDEXED BY messages_of_import
+            WHERE account IS NULL AND details ->> '$.origin.import' = substr(r.name, 8)) AS messages
+         FROM records r WHERE name GLOB 'import/*' AND value IS NOT NULL ORDER BY value ->> 'time'",
+        &[],
+        take,
+    )?;
     Ok(all)
 }
 
@@ -356,45 +347,49 @@ macro_rules! removed {
 }
 
 /// Checks whether [`remove_some`] has work.
-pub(crate) async fn any_removed(db: &mut SqliteConnection) -> Result<bool, VaultError> {
-    Ok(any_to_delete(db).await?
-        || sql::query("SELECT 1 FROM index_traces").fetch_optional(db).await?.is_some())
+pub(crate) fn any_removed(db: &Connection) -> Result<bool, VaultError> {
+    Ok(any_to_delete(db)? || db.exists("SELECT 1 FROM index_traces", &[])?)
 }
 
-async fn any_to_delete(db: &mut SqliteConnection) -> Result<bool, VaultError> {
-    Ok(sql::query(concat!(removed!(), " UNION ALL SELECT 0 FROM cleared_imports"))
-        .fetch_optional(db)
-        .await?
-        .is_some())
+fn any_to_delete(db: &Connection) -> Result<bool, VaultError> {
+    db.exists(concat!(removed!(), " UNION ALL SELECT 0 FROM cleared_imports"), &[])
 }
 
 /// Deletes some messages of removed imports and cleared chats. With the last ones, the chats go that have nothing else.
-pub(crate) async fn remove_some(db: &mut SqliteConnection) -> Result<(), VaultError> {
-    if !any_to_delete(db).await? {
-        return search_forms::erase_traces(db).await;
+pub(crate) async fn remove_some(database: &mut Database) -> Result<(), VaultError> {
+    let db = database.connection()?;
+    if !any_to_delete(db)? {
+        return search_forms::erase_traces(database).await;
     }
-    let delete = sql::query(concat!("DELETE FROM messages WHERE local IN (", removed!(), " LIMIT +?)"));
-    search_forms::delete_many(db, delete.bind(REMOVED_AT_ONCE)).await?;
-    let cleared = sql::query_as::<Vec<u8>, i64>("SELECT conversation, at FROM cleared_imports");
-    if let Some((conversation, at)) = cleared.fetch_optional(db).await? {
-        let delete =
-            sql::query(concat!("DELETE FROM messages WHERE local IN (", in_conversation!(), " LIMIT +?3)"));
-        let delete = delete.bind(&conversation).bind(at).bind(REMOVED_AT_ONCE);
-        if search_forms::delete_many(db, delete).await? < REMOVED_AT_ONCE.into() {
-            sql::query("DELETE FROM cleared_imports WHERE conversation = ? AND at = ?")
-                .bind(conversation)
-                .bind(at)
-                .execute(db)
-                .await?;
+    search_forms::delete_many(
+        db,
+        concat!("DELETE FROM messages WHERE local IN (", removed!(), " LIMIT +?)"),
+        params![REMOVED_AT_ONCE],
+    )?;
+    if let Some((conversation, at)) =
+        db.optional("SELECT conversation, at FROM cleared_imports", &[], |row| {
+            Ok((row.get::<_, Vec<u8>>(0)?, row.get::<_, i64>(1)?))
+        })?
+    {
+        let delete = concat!("DELETE FROM messages WHERE local IN (", in_conversation!(), " LIMIT +?3)");
+        if search_forms::delete_many(db, delete, params![conversation, at, REMOVED_AT_ONCE])?
+            < REMOVED_AT_ONCE.into()
+        {
+            db.run(
+                "DELETE FROM cleared_imports WHERE conversation = ? AND at = ?",
+                params![conversation, at],
+            )?;
         }
     }
-    if !any_to_delete(db).await? {
-        let empty = sql::query_scalar::<Vec<u8>>(
+    if !any_to_delete(db)? {
+        for room in db.all(
             "DELETE FROM rooms WHERE state = 'left' AND reason = ?
-                AND NOT EXISTS (SELECT 1 FROM messages m WHERE m.room = rooms.room AND m.kind <> 'control') RETURNING room");
-        for room in empty.bind(RoomSummary::IMPORTED).fetch_all(db).await? {
+             AND NOT EXISTS (SELECT 1 FROM messages m WHERE m.room = rooms.room AND m.kind <> 'control') RETURNING room",
+            params![RoomSummary::IMPORTED],
+            first::<Vec<u8>>,
+        )? {
             for delete in ["DELETE FROM room_infos WHERE room = ?", "DELETE FROM messages WHERE room = ?"] {
-                sql::query(delete).bind(&room).execute(db).await?;
+                db.run(delete, params![&room])?;
             }
         }
     }

@@ -5,6 +5,7 @@ use std::collections::HashMap;
 
 use posthouse_crypto::sha256;
 use posthouse_spec::{AccountId, MessageId, RoomId};
+use rusqlite::{Connection, params};
 
 use super::actions::{ActionKind, ActionRow};
 use super::retention::ConversationId;
@@ -16,14 +17,14 @@ use crate::model::message::Direction;
 use crate::model::message::Message;
 use crate::model::message::MessageState;
 use crate::vault::db::columns::{int, json_column};
-use crate::vault::db::sql::{self, SqliteConnection};
+use crate::vault::db::sql::{Sql as _, first};
 
 /// Why an own message that was on its way is not any more.
 const NOT_SENT: &str = "it had not been sent when it was exported";
 
 /// Whether the message is there already: by its id, or by all that it says where it has none.
-pub(crate) async fn is_there(
-    db: &mut SqliteConnection,
+pub(crate) fn is_there(
+    db: &Connection,
     message: &Message,
     peer: Option<&AccountId>,
 ) -> Result<bool, VaultError> {
@@ -31,34 +32,35 @@ pub(crate) async fn is_there(
     let room = message.room.as_ref().map(|room| room.as_bytes().as_slice());
     // The room is not compared: a message that was sent again is stored in the one through which it came.
     if let (Some(account), Some(_), Some(id)) = (account, room, &message.id) {
-        let found = sql::query_scalar("SELECT EXISTS (SELECT 1 FROM messages WHERE +account = ? AND id = ?)")
-            .bind(account)
-            .bind(id.as_bytes().as_slice())
-            .fetch_one(db)
-            .await?;
+        let found = db.one(
+            "SELECT EXISTS (SELECT 1 FROM messages WHERE +account = ? AND id = ?)",
+            params![account, id.as_bytes()],
+            first,
+        )?;
         return Ok(found);
     }
-    Ok(sql::query_scalar(
+    // The text of an event changes with the names of its people, so its news is compared too.
+    db.one(
         "SELECT EXISTS (SELECT 1 FROM messages WHERE room IS ? AND sent = ? AND peer IS ? AND account IS ?
              AND id IS ? AND outgoing = ? AND (text IS ? OR news = ?) AND received IS ?)",
+        params![
+            room,
+            int(message.sent.0),
+            peer.map(|peer| peer.as_bytes()),
+            account,
+            message.id.as_ref().map(|id| id.as_bytes()),
+            message.direction == Direction::Out,
+            message.text.as_deref(),
+            system_messages::written(message.news.as_ref())?,
+            message.received.map(|received| int(received.0)),
+        ],
+        first,
     )
-    .bind(room)
-    .bind(int(message.sent.0))
-    .bind(peer.map(|peer| peer.as_bytes().as_slice()))
-    .bind(account)
-    .bind(message.id.as_ref().map(|id| id.as_bytes().as_slice()))
-    .bind(message.direction == Direction::Out)
-    .bind(message.text.as_deref())
-    // The text of an event changes with the names of its people.
-    .bind(system_messages::written(message.news.as_ref())?)
-    .bind(message.received.map(|received| int(received.0)))
-    .fetch_one(db)
-    .await?)
 }
 
 /// Stores what an export says of a message.
-pub(crate) async fn insert(
-    db: &mut SqliteConnection,
+pub(crate) fn insert(
+    db: &Connection,
     message: &Message,
     peer: Option<&AccountId>,
     owner: &AccountId,
@@ -78,37 +80,37 @@ pub(crate) async fn insert(
         ..Details::default()
     };
     let written = message.written.unwrap_or(message.sent);
-    sql::query(
+    db.run(
         "INSERT INTO messages (room, peer, to_alias, by_alias, id, account, outgoing, sent, received, text, state, reason,
              unread, rank, kind, news, about, mentioned, details, edited, deleted, timer, expires, moment)
          VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10, ?11, ?12, 0, ?20, ?13, ?14, ?15, ?16, ?17, ?18, ?19, ?21, ?22, ?23)",
-    )
-    .bind(message.room.as_ref().map(|room| room.as_bytes().as_slice()))
-    .bind(peer.map(|peer| peer.as_bytes().as_slice()))
-    .bind(message.peer.as_ref().map(ToString::to_string))
-    .bind(message.sender.as_ref().map(ToString::to_string))
-    .bind(message.id.as_ref().map(|id| id.as_bytes().as_slice()))
-    .bind(message.account.as_ref().map(|account| account.as_bytes().as_slice()))
-    .bind(message.direction == Direction::Out)
-    .bind(int(message.sent.0))
-    .bind(message.received.map(|received| int(received.0)))
-    .bind(text)
-    .bind(state.name())
-    .bind(reason)
-    .bind(message.kind.name())
-    .bind(system_messages::written(message.news.as_ref())?)
-    .bind(message.answers.as_ref().map(|answered| answered.id.as_bytes().as_slice()))
-    .bind(message.mentioned)
-    .bind(json_column(&details)?)
-    .bind(message.edited.map(|edited| int(edited.0)))
-    .bind(message.deleted.map(|deleted| int(deleted.0)))
-    .bind(int(written.0))
-    .bind(message.timer.map(int))
-    .bind(message.expires.map(|expires| int(expires.0)))
-    .bind(order::of_imported(written, message.tie_break))
-    .execute(&mut *db)
-    .await?;
-    insert_reactions(db, message, peer, owner).await
+        params![
+            message.room.as_ref().map(|room| room.as_bytes().as_slice()),
+            peer.map(|peer| peer.as_bytes().as_slice()),
+            message.peer.as_ref().map(ToString::to_string),
+            message.sender.as_ref().map(ToString::to_string),
+            message.id.as_ref().map(|id| id.as_bytes().as_slice()),
+            message.account.as_ref().map(|account| account.as_bytes().as_slice()),
+            message.direction == Direction::Out,
+            int(message.sent.0),
+            message.received.map(|received| int(received.0)),
+            text,
+            state.name(),
+            reason,
+            message.kind.name(),
+            system_messages::written(message.news.as_ref())?,
+            message.answers.as_ref().map(|answered| answered.id.as_bytes().as_slice()),
+            message.mentioned,
+            json_column(&details)?,
+            message.edited.map(|edited| int(edited.0)),
+            message.deleted.map(|deleted| int(deleted.0)),
+            int(written.0),
+            message.timer.map(int),
+            message.expires.map(|expires| int(expires.0)),
+            order::of_imported(written, message.tie_break),
+        ],
+    )?;
+    insert_reactions(db, message, peer, owner)
 }
 
 /// Returns the text and the files of a message. A file without a reference is named in the text.
@@ -128,8 +130,8 @@ pub(super) fn text_and_files(message: &Message) -> (Option<String>, Vec<StoredFi
 }
 
 /// An export names no messages that brought its reactions; each gets an id of its own, the same with every import.
-async fn insert_reactions(
-    db: &mut SqliteConnection,
+fn insert_reactions(
+    db: &Connection,
     message: &Message,
     peer: Option<&AccountId>,
     owner: &AccountId,
@@ -150,15 +152,17 @@ async fn insert_reactions(
             moderates: false,
             sent: message.sent,
         };
-        actions::put(&mut *db, &within, &mark, message.sent).await?;
+        actions::put(db, &within, &mark, message.sent)?;
     }
     Ok(())
 }
 
 /// With whom the direct rooms of this vault are.
-pub(crate) async fn peers(db: &mut SqliteConnection) -> Result<HashMap<RoomId, AccountId>, VaultError> {
+pub(crate) fn peers(db: &Connection) -> Result<HashMap<RoomId, AccountId>, VaultError> {
     let rows: Vec<(Vec<u8>, Vec<u8>)> =
-        sql::query_as("SELECT room, peer FROM rooms WHERE peer IS NOT NULL").fetch_all(db).await?;
+        db.all("SELECT room, peer FROM rooms WHERE peer IS NOT NULL", &[], |row| {
+            Ok((row.get(0)?, row.get(1)?))
+        })?;
     let pair =
         |(room, peer): &(Vec<u8>, Vec<u8>)| Some((RoomId::from_slice(room)?, AccountId::from_slice(peer)?));
     rows.iter().map(|row| pair(row).ok_or_else(|| VaultError::Content("column peer".to_owned()))).collect()

@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use posthouse_spec::{AccountId, MessageId, Millis, Number, RoomId};
+use rusqlite::{Connection, Row, params};
 
 use super::{actions, names, order, system_messages, undecrypted};
 use crate::error::VaultError;
@@ -16,8 +17,9 @@ use crate::model::room::MessageKind;
 use crate::model::shown_name::Names;
 use crate::vault::db::columns::{
     enum_by_name, id, int, json, json_column, number, optional_id, optional_name, optional_number,
+    optional_text,
 };
-use crate::vault::db::sql::{self, SqliteConnection, SqliteRow};
+use crate::vault::db::sql::{Params, Sql as _, first};
 
 /// Lowest rank of a message that was sent or received here (see migration 4). Imported messages rank below it.
 const LIVE: u64 = 1 << 62;
@@ -71,16 +73,13 @@ macro_rules! select {
 pub(crate) const SELECT: &str = select!("");
 
 /// Reads rows of [`SELECT`], with the names of the people in them.
-pub(crate) async fn read_all(
-    db: &mut SqliteConnection,
-    rows: &[SqliteRow],
-) -> Result<Vec<Message>, VaultError> {
-    let mut messages = rows.iter().map(read).collect::<Result<Vec<_>, _>>()?;
-    names::fill(db, &mut messages).await?;
+pub(crate) fn read_all(db: &Connection, sql: &str, params: Params<'_>) -> Result<Vec<Message>, VaultError> {
+    let mut messages = db.all(sql, params, read)?;
+    names::fill(db, &mut messages)?;
     Ok(messages)
 }
 
-fn read(row: &SqliteRow) -> Result<Message, VaultError> {
+fn read(row: &Row<'_>) -> Result<Message, VaultError> {
     let outgoing = number(row, "outgoing")? == 1;
     let rank = number(row, "rank")?;
     let details: Details = json(row, "details")?.unwrap_or_default();
@@ -89,10 +88,10 @@ fn read(row: &SqliteRow) -> Result<Message, VaultError> {
     let quote: Option<serde_json::Value> = json(row, "quoted")?;
     let quoted_author = quote.and_then(|quote| Some(quote["author"].as_str()?.to_owned()));
     let origin = details.origin.map(|origin| Origin { quoted_author, ..origin });
-    let (given, chosen) = (row.try_get("given_name")?, row.try_get("chosen_name")?);
+    let (given, chosen) = (optional_text(row, "given_name")?, optional_text(row, "chosen_name")?);
     let sender_shown = Names {
         given,
-        listed: row.try_get("listed_name")?,
+        listed: optional_text(row, "listed_name")?,
         chosen,
         alias: sender.as_ref(),
         account: account.as_ref(),
@@ -103,7 +102,7 @@ fn read(row: &SqliteRow) -> Result<Message, VaultError> {
         local: number(row, "local")?,
         id: optional_id(row, "id", MessageId::from_slice)?,
         room: optional_id(row, "room", RoomId::from_slice)?,
-        room_name: row.try_get("room_name")?,
+        room_name: row.get("room_name")?,
         peer: optional_name(row, "peer_alias")?,
         peer_account: optional_id(row, "peer", AccountId::from_slice)?,
         sender,
@@ -111,9 +110,9 @@ fn read(row: &SqliteRow) -> Result<Message, VaultError> {
         direction: if outgoing { Direction::Out } else { Direction::In },
         sent: Millis(number(row, "sent")?),
         received: optional_number(row, "received")?.map(Millis),
-        text: row.try_get("text")?,
+        text: row.get("text")?,
         state,
-        reason: row.try_get("reason")?,
+        reason: row.get("reason")?,
         unread: number(row, "unread")? == 1,
         written: Some(if rank < LIVE { Millis(rank) } else { order::time(number(row, "moment")?) }),
         tie_break: order::tie_break(number(row, "moment")?),
@@ -151,26 +150,27 @@ fn read(row: &SqliteRow) -> Result<Message, VaultError> {
 
 /// Reads the reference to the message that a reply answers. It has only the id if that message is not in the
 /// vault.
-fn quoted(row: &SqliteRow) -> Result<Option<Quote>, VaultError> {
+fn quoted(row: &Row<'_>) -> Result<Option<Quote>, VaultError> {
     let Some(id) = optional_id(row, "about", MessageId::from_slice)? else { return Ok(None) };
     let message = json(row, "quoted")?;
     Ok(Some(Quote { id, message }))
 }
 
 /// Returns the details of a message.
-pub(crate) async fn details(db: &mut SqliteConnection, local: u64) -> Result<Details, VaultError> {
-    let row = sql::query("SELECT details FROM messages WHERE local = ?")
-        .bind(int(local))
-        .fetch_optional(db)
-        .await?;
-    Ok(row.map(|row| json(&row, "details")).transpose()?.flatten().unwrap_or_default())
+pub(crate) fn details(db: &Connection, local: u64) -> Result<Details, VaultError> {
+    Ok(db
+        .optional("SELECT details FROM messages WHERE local = ?", params![int(local)], |row| {
+            json(row, "details")
+        })?
+        .flatten()
+        .unwrap_or_default())
 }
 
 /// Returns a message as an export has it: with the references to its files.
-pub(crate) async fn exported(db: &mut SqliteConnection, mut message: Message) -> Result<Message, VaultError> {
+pub(crate) fn exported(db: &Connection, mut message: Message) -> Result<Message, VaultError> {
     if !message.files.is_empty() {
         message.files = (1..)
-            .zip(&details(db, message.local).await?.files)
+            .zip(&details(db, message.local)?.files)
             .map(|(number, file)| file.exported(number))
             .collect();
     }
@@ -206,13 +206,13 @@ pub(crate) struct Incoming<'a> {
 
 /// Stores a received message. Returns `None` for a duplicate of its author's id. A message that could not be
 /// decrypted before replaces its placeholder.
-pub(crate) async fn insert_incoming(
-    db: &mut SqliteConnection,
+pub(crate) fn insert_incoming(
+    db: &Connection,
     message: &Incoming<'_>,
     now: Millis,
 ) -> Result<Option<u64>, VaultError> {
     let place = match &message.body_hash {
-        Some(body) if message.state == MessageState::Received => undecrypted::close(&mut *db, body).await?,
+        Some(body) if message.state == MessageState::Received => undecrypted::close(db, body)?,
         _ => None,
     };
     let (timer, expires) = match message.body.and_then(|body| body.expiry) {
@@ -220,77 +220,69 @@ pub(crate) async fn insert_incoming(
         Some(Expiry::At(at)) => (None, Some(at.0)),
         None => (None, None),
     };
-    let inserted = sql::query(
+    let inserted = db.insert(
         "INSERT INTO messages (local, room, peer, account, id, outgoing, sent, received, content, text, state, reason, unread,
              about, mentioned, details, timer, expires, body_hash, moment)
          VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?) ON CONFLICT DO NOTHING",
-    )
-    .bind(place.map(int))
-    .bind(message.room.as_bytes().as_slice())
-    .bind(message.peer.map(|peer| peer.as_bytes().as_slice()))
-    .bind(message.account.map(|account| account.as_bytes().as_slice()))
-    .bind(message.id.map(|id| id.as_bytes().as_slice()))
-    .bind(message.own)
-    .bind(int(message.sent.0))
-    .bind(int(now.0))
-    .bind(message.content)
-    .bind(message.body.map(|body| &body.text))
-    .bind(message.state.name())
-    .bind(message.reason)
-    .bind(!message.own)
-    .bind(message.body.and_then(|body| body.in_reply_to.as_ref()).map(|id| id.as_bytes().as_slice()))
-    .bind(message.mentioned)
-    .bind(message.body.map(|body| json_column(&body.details)).transpose()?.flatten())
-    .bind(timer.map(int))
-    .bind(expires.map(int))
-    .bind(message.body_hash.as_ref().map(<[u8; 32]>::as_slice))
-    .bind(order::of_incoming(message.written, message.sent, message.id))
-    .execute(db)
-    .await?;
-    Ok(inserted.new_row())
+        params![
+            place.map(int),
+            message.room.as_bytes(),
+            message.peer.map(|peer| peer.as_bytes().as_slice()),
+            message.account.map(|account| account.as_bytes().as_slice()),
+            message.id.map(|id| id.as_bytes().as_slice()),
+            message.own,
+            int(message.sent.0),
+            int(now.0),
+            message.content,
+            message.body.map(|body| &body.text),
+            message.state.name(),
+            message.reason,
+            !message.own,
+            message.body.and_then(|body| body.in_reply_to.as_ref()).map(|id| id.as_bytes().as_slice()),
+            message.mentioned,
+            message.body.map(|body| json_column(&body.details)).transpose()?.flatten(),
+            timer.map(int),
+            expires.map(int),
+            message.body_hash.as_ref().map(<[u8; 32]>::as_slice),
+            order::of_incoming(message.written, message.sent, message.id),
+        ],
+    )?;
+    Ok(inserted)
 }
 
 /// Returns true if a ciphertext was decrypted before.
-pub(crate) async fn was_opened(db: &mut SqliteConnection, body_hash: &[u8; 32]) -> Result<bool, VaultError> {
-    Ok(sql::query_scalar("SELECT EXISTS (SELECT 1 FROM messages WHERE body_hash = ? AND state = 'received')")
-        .bind(body_hash.as_slice())
-        .fetch_one(db)
-        .await?)
+pub(crate) fn was_opened(db: &Connection, body_hash: &[u8; 32]) -> Result<bool, VaultError> {
+    db.one(
+        "SELECT EXISTS (SELECT 1 FROM messages WHERE body_hash = ? AND state = 'received')",
+        params![body_hash.as_slice()],
+        first,
+    )
 }
 
 /// Returns the id of a message, if it has one.
-pub(crate) async fn id_of(db: &mut SqliteConnection, local: u64) -> Result<Option<MessageId>, VaultError> {
-    optional_id(
-        &sql::query("SELECT id FROM messages WHERE local = ?").bind(int(local)).fetch_one(db).await?,
-        "id",
-        MessageId::from_slice,
-    )
+pub(crate) fn id_of(db: &Connection, local: u64) -> Result<Option<MessageId>, VaultError> {
+    db.one("SELECT id FROM messages WHERE local = ?", params![int(local)], |row| {
+        optional_id(row, "id", MessageId::from_slice)
+    })
 }
 
 /// Checks whether a message of an account has arrived, in any room.
-pub(crate) async fn has_id(
-    db: &mut SqliteConnection,
-    account: &AccountId,
-    id: &MessageId,
-) -> Result<bool, VaultError> {
-    Ok(sql::query_scalar(
+pub(crate) fn has_id(db: &Connection, account: &AccountId, id: &MessageId) -> Result<bool, VaultError> {
+    db.one(
         "SELECT EXISTS (SELECT 1 FROM messages WHERE id = ? AND +account = ? AND +rank = ?)",
+        params![id.as_bytes(), account.as_bytes(), int(LIVE)],
+        first,
     )
-    .bind(id.as_bytes().as_slice())
-    .bind(account.as_bytes().as_slice())
-    .bind(int(LIVE))
-    .fetch_one(db)
-    .await?)
 }
 
 /// Gives a message the id under which its author has sent it again. Returns `false` if it is not here.
-pub(crate) async fn replace_id(
-    db: &mut SqliteConnection,
+pub(crate) fn replace_id(
+    db: &Connection,
     account: &AccountId,
     earlier: &MessageId,
     id: &MessageId,
 ) -> Result<bool, VaultError> {
-    if !has_id(&mut *db, account, earlier).await? {
+    if !has_id(db, account, earlier)? {
         return Ok(false);
     }
     for statement in [
@@ -299,12 +291,7 @@ pub(crate) async fn replace_id(
         // An author can name the id of somebody else's message as an earlier one.
         "UPDATE marks SET target = ?2 WHERE target = ?1 AND EXISTS (SELECT 1 FROM messages WHERE id = ?2 AND +account = ?3 AND kind = 'text')",
     ] {
-        sql::query(statement)
-            .bind(earlier.as_bytes().as_slice())
-            .bind(id.as_bytes().as_slice())
-            .bind(account.as_bytes().as_slice())
-            .execute(&mut *db)
-            .await?;
+        db.run(statement, params![earlier.as_bytes(), id.as_bytes(), account.as_bytes()])?;
     }
     Ok(true)
 }
@@ -324,154 +311,120 @@ pub(crate) struct EncryptedForm<'a> {
 }
 
 /// Records that an outgoing message was encrypted.
-pub(crate) async fn set_sealed(
-    db: &mut SqliteConnection,
-    sealed: &EncryptedForm<'_>,
-) -> Result<(), VaultError> {
-    actions::rename(&mut *db, sealed.local, sealed.id).await?;
-    sql::query(
+pub(crate) fn set_sealed(db: &Connection, sealed: &EncryptedForm<'_>) -> Result<(), VaultError> {
+    actions::rename(db, sealed.local, sealed.id)?;
+    db.run(
         "UPDATE messages SET state = 'sealed', reason = NULL, room = ?, peer = coalesce(?, peer), id = ?, content = ?,
-             number = ? WHERE local = ?",
-    )
-    .bind(sealed.room.as_bytes().as_slice())
-    .bind(sealed.peer.map(|peer| peer.as_bytes().as_slice()))
-    .bind(sealed.id.as_bytes().as_slice())
-    .bind(sealed.content)
-    .bind(int(sealed.number.0))
-    .bind(int(sealed.local))
-    .execute(db)
-    .await?;
+         number = ? WHERE local = ?",
+        params![
+            sealed.room.as_bytes(),
+            sealed.peer.map(|peer| peer.as_bytes().as_slice()),
+            sealed.id.as_bytes(),
+            sealed.content,
+            int(sealed.number.0),
+            int(sealed.local),
+        ],
+    )?;
     Ok(())
 }
 
 /// Sets the state of an outgoing message.
-pub(crate) async fn set_state(
-    db: &mut SqliteConnection,
+pub(crate) fn set_state(
+    db: &Connection,
     local: u64,
     state: MessageState,
     reason: Option<&str>,
 ) -> Result<(), VaultError> {
-    sql::query("UPDATE messages SET state = ?, reason = ? WHERE local = ?")
-        .bind(state.name())
-        .bind(reason)
-        .bind(int(local))
-        .execute(db)
-        .await?;
+    db.run(
+        "UPDATE messages SET state = ?, reason = ? WHERE local = ?",
+        params![state.name(), reason, int(local)],
+    )?;
     Ok(())
 }
 
 /// Records that an outgoing message has failed, with the stable code of the reason.
-pub(crate) async fn set_failed(
-    db: &mut SqliteConnection,
-    local: u64,
-    code: &str,
-    reason: &str,
-) -> Result<(), VaultError> {
-    sql::query(
+pub(crate) fn set_failed(db: &Connection, local: u64, code: &str, reason: &str) -> Result<(), VaultError> {
+    db.run(
         "UPDATE messages SET state = 'failed', reason = ?, details = json_set(coalesce(details, '{}'), '$.failure', ?)
          WHERE local = ?",
-    )
-    .bind(reason)
-    .bind(code)
-    .bind(int(local))
-    .execute(db)
-    .await?;
+        params![reason, code, int(local)],
+    )?;
     Ok(())
 }
 
 /// Sets the number under which an outgoing message is submitted; `None` while it waits to be encrypted again.
-pub(crate) async fn set_number(
-    db: &mut SqliteConnection,
-    local: u64,
-    number: Option<Number>,
-) -> Result<(), VaultError> {
-    sql::query("UPDATE messages SET number = ? WHERE local = ?")
-        .bind(number.map(|number| int(number.0)))
-        .bind(int(local))
-        .execute(db)
-        .await?;
+pub(crate) fn set_number(db: &Connection, local: u64, number: Option<Number>) -> Result<(), VaultError> {
+    db.run(
+        "UPDATE messages SET number = ? WHERE local = ?",
+        params![number.map(|number| int(number.0)), int(local)],
+    )?;
     Ok(())
 }
 
 /// Returns the outgoing message that was submitted under this number.
-pub(crate) async fn by_number(
-    db: &mut SqliteConnection,
+pub(crate) fn by_number(
+    db: &Connection,
     room: &RoomId,
     submitted: Number,
 ) -> Result<Option<u64>, VaultError> {
-    let row = sql::query("SELECT local FROM messages WHERE number = ?1 AND room IN (?2, (SELECT chat FROM rooms WHERE room = ?2)) AND outgoing = 1
-         ORDER BY local DESC")
-        .bind(int(submitted.0))
-        .bind(room.as_bytes().as_slice())
-        .fetch_optional(db)
-        .await?;
-    row.map(|row| number(&row, "local")).transpose()
+    db.optional(
+        "SELECT local FROM messages WHERE number = ?1 AND room IN (?2, (SELECT chat FROM rooms WHERE room = ?2)) AND outgoing = 1
+         ORDER BY local DESC",
+        params![int(submitted.0), room.as_bytes()],
+        |row| number(row, "local"),
+    )
 }
 
 /// Returns a message or an outgoing mark by its local number.
-pub(crate) async fn by_local(db: &mut SqliteConnection, local: u64) -> Result<Option<Message>, VaultError> {
-    let row = sql::query(select!("WHERE m.local = ? AND m.kind <> 'control'"))
-        .bind(int(local))
-        .fetch_optional(&mut *db)
-        .await?;
-    Ok(read_all(db, row.as_slice()).await?.pop())
+pub(crate) fn by_local(db: &Connection, local: u64) -> Result<Option<Message>, VaultError> {
+    Ok(read_all(db, select!("WHERE m.local = ? AND m.kind <> 'control'"), params![int(local)])?.pop())
 }
 
 /// Returns the last own message to each person that is queued, and has no room yet.
-pub(crate) async fn last_queued(db: &mut SqliteConnection) -> Result<Vec<Message>, VaultError> {
-    let rows = sql::query(select!(
-        "WHERE m.local IN (SELECT max(q.local) FROM intents t CROSS JOIN messages q ON q.local = t.local
+pub(crate) fn last_queued(db: &Connection) -> Result<Vec<Message>, VaultError> {
+    read_all(
+        db,
+        select!(
+            "WHERE m.local IN (SELECT max(q.local) FROM intents t CROSS JOIN messages q ON q.local = t.local
              WHERE q.room IS NULL AND q.kind = 'text' GROUP BY q.to_alias)"
-    ))
-    .fetch_all(&mut *db)
-    .await?;
-    read_all(db, &rows).await
+        ),
+        &[],
+    )
 }
 
 /// Returns the messages with these numbers.
-pub(crate) async fn by_locals(db: &mut SqliteConnection, locals: &[u64]) -> Result<Vec<Message>, VaultError> {
+pub(crate) fn by_locals(db: &Connection, locals: &[u64]) -> Result<Vec<Message>, VaultError> {
     let locals = serde_json::to_string(locals).map_err(|error| VaultError::Content(error.to_string()))?;
-    let rows = sql::query(select!("WHERE m.local IN (SELECT value FROM json_each(?))"))
-        .bind(locals)
-        .fetch_all(&mut *db)
-        .await?;
-    read_all(db, &rows).await
+    read_all(db, select!("WHERE m.local IN (SELECT value FROM json_each(?))"), params![locals])
 }
 
 /// Returns the messages of all conversations after a local number, oldest first.
-pub(crate) async fn behind(
-    db: &mut SqliteConnection,
-    after: u64,
-    limit: u32,
-) -> Result<Vec<Message>, VaultError> {
-    let rows = sql::query(select!(
-        "WHERE m.local > ? AND m.kind NOT IN ('control', 'mark') ORDER BY m.local LIMIT +?"
-    ))
-    .bind(int(after))
-    .bind(limit)
-    .fetch_all(&mut *db)
-    .await?;
-    read_all(db, &rows).await
+pub(crate) fn behind(db: &Connection, after: u64, limit: u32) -> Result<Vec<Message>, VaultError> {
+    read_all(
+        db,
+        select!("WHERE m.local > ? AND m.kind NOT IN ('control', 'mark') ORDER BY m.local LIMIT +?"),
+        params![int(after), limit],
+    )
 }
 
 /// Returns all unread messages, oldest first.
-pub(crate) async fn unread(db: &mut SqliteConnection) -> Result<Vec<Message>, VaultError> {
-    let rows = sql::query(select!("WHERE m.unread = 1 ORDER BY m.local")).fetch_all(&mut *db).await?;
-    read_all(db, &rows).await
+pub(crate) fn unread(db: &Connection) -> Result<Vec<Message>, VaultError> {
+    read_all(db, select!("WHERE m.unread = 1 ORDER BY m.local"), &[])
 }
 
 /// Returns true if a person has ever sent a direct message to this account.
-pub(crate) async fn has_written(db: &mut SqliteConnection, peer: &AccountId) -> Result<bool, VaultError> {
-    Ok(sql::query_scalar("SELECT EXISTS (SELECT 1 FROM messages INDEXED BY messages_of_peer WHERE peer = ? AND account = peer)")
-        .bind(peer.as_bytes().as_slice())
-        .fetch_one(db)
-        .await?)
+pub(crate) fn has_written(db: &Connection, peer: &AccountId) -> Result<bool, VaultError> {
+    db.one(
+        "SELECT EXISTS (SELECT 1 FROM messages INDEXED BY messages_of_peer WHERE peer = ? AND account = peer)",
+        params![peer.as_bytes()],
+        first,
+    )
 }
 
 /// Returns true if the vault has a text of this account to a person.
-pub(crate) async fn was_written_to(db: &mut SqliteConnection, peer: &AccountId) -> Result<bool, VaultError> {
+pub(crate) fn was_written_to(db: &Connection, peer: &AccountId) -> Result<bool, VaultError> {
     let query = "SELECT EXISTS (SELECT 1 FROM messages WHERE peer = ? AND rank = 1 << 62 AND outgoing = 1 AND kind = 'text')";
-    Ok(sql::query_scalar(query).bind(peer.as_bytes().as_slice()).fetch_one(db).await?)
+    db.one(query, params![peer.as_bytes()], first)
 }
 
 /// A message that was read.
@@ -484,61 +437,45 @@ pub(crate) struct Read {
 }
 
 /// Marks a message as read. Returns it if it was unread.
-pub(crate) async fn mark_read(db: &mut SqliteConnection, local: u64) -> Result<Option<Read>, VaultError> {
-    let row = sql::query(
+pub(crate) fn mark_read(db: &Connection, local: u64) -> Result<Option<Read>, VaultError> {
+    db.optional(
         "UPDATE messages SET unread = 0 WHERE unread = 1 AND local = ? AND room IS NOT NULL
          RETURNING room, lower(hex(coalesce(peer, room))) AS conversation, sent",
+        params![int(local)],
+        |row| {
+            Ok(Read {
+                room: id(row, "room", RoomId::from_slice)?,
+                conversation: row.get("conversation")?,
+                sent: Millis(number(row, "sent")?),
+            })
+        },
     )
-    .bind(int(local))
-    .fetch_optional(db)
-    .await?;
-    row.map(|row| {
-        Ok(Read {
-            room: id(&row, "room", RoomId::from_slice)?,
-            conversation: row.try_get("conversation")?,
-            sent: Millis(number(&row, "sent")?),
-        })
-    })
-    .transpose()
 }
 
 /// Returns the time at which the first unread message of a conversation was sent.
-pub(crate) async fn first_unread(
-    db: &mut SqliteConnection,
-    conversation: &str,
-) -> Result<Option<Millis>, VaultError> {
-    let row = sql::query(
+pub(crate) fn first_unread(db: &Connection, conversation: &str) -> Result<Option<Millis>, VaultError> {
+    db.optional(
         "SELECT sent FROM messages WHERE unread = 1 AND coalesce(peer, room) = unhex(?) ORDER BY sent LIMIT 1",
+        params![conversation],
+        |row| Ok(Millis(number(row, "sent")?)),
     )
-    .bind(conversation)
-    .fetch_optional(db)
-    .await?;
-    row.map(|row| Ok(Millis(number(&row, "sent")?))).transpose()
 }
 
 /// Marks a conversation as read up to a time. Returns the messages that were unread, with their rooms.
-pub(crate) async fn read_until(
-    db: &mut SqliteConnection,
+pub(crate) fn read_until(
+    db: &Connection,
     conversation: &[u8],
     until: Millis,
 ) -> Result<Vec<(u64, Option<RoomId>)>, VaultError> {
-    let rows = sql::query(
+    db.all(
         "UPDATE messages SET unread = 0 WHERE unread = 1 AND coalesce(peer, room) = ? AND sent <= ? RETURNING local, room",
+        params![conversation, int(until.0)],
+        |row| Ok((number(row, "local")?, optional_id(row, "room", RoomId::from_slice)?)),
     )
-    .bind(conversation)
-    .bind(int(until.0))
-    .fetch_all(db)
-    .await?;
-    rows.iter()
-        .map(|row| Ok((number(row, "local")?, optional_id(row, "room", RoomId::from_slice)?)))
-        .collect()
 }
 
 /// Hides an entry from the history.
-pub(crate) async fn conceal(db: &mut SqliteConnection, local: u64) -> Result<(), VaultError> {
-    sql::query("UPDATE messages SET kind = 'control', unread = 0 WHERE local = ?")
-        .bind(int(local))
-        .execute(db)
-        .await?;
+pub(crate) fn conceal(db: &Connection, local: u64) -> Result<(), VaultError> {
+    db.run("UPDATE messages SET kind = 'control', unread = 0 WHERE local = ?", params![int(local)])?;
     Ok(())
 }

@@ -6,6 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use posthouse_spec::account::AliasClaim;
 use posthouse_spec::limits::MAX_MENTIONS;
 use posthouse_spec::{AccountId, Alias, Signed};
+use rusqlite::{Connection, Row, params};
 
 use crate::error::VaultError;
 use crate::model::message::{Mention, Message};
@@ -13,8 +14,8 @@ use crate::model::moving::ChatNotice;
 use crate::model::room::RoomEvent;
 use crate::model::shown_name::{Names, ShownName};
 use crate::text::mention::mentions_in;
-use crate::vault::db::columns::{cbor, id, name, optional_name};
-use crate::vault::db::sql::{self, SqliteConnection};
+use crate::vault::db::columns::{cbor, id, name, optional_name, optional_text};
+use crate::vault::db::sql::Sql as _;
 
 /// The account of this vault.
 struct Own {
@@ -24,15 +25,15 @@ struct Own {
 }
 
 /// Fills in `mentions` and `names`, and words events with these names. Most messages name nobody, and need no query.
-pub(super) async fn fill(db: &mut SqliteConnection, messages: &mut [Message]) -> Result<(), VaultError> {
+pub(super) fn fill(db: &Connection, messages: &mut [Message]) -> Result<(), VaultError> {
     if messages.iter().all(|message| named(message).is_empty() && typed_mentions(message).is_empty()) {
         return Ok(());
     }
-    let own = own(&mut *db).await?;
+    let own = own(db)?;
     for message in &mut *messages {
-        message.mentions = mentions(&mut *db, message, &own).await?;
+        message.mentions = mentions(db, message, &own)?;
     }
-    let mut known = look_up(db, &messages.iter().flat_map(named).collect()).await?;
+    let mut known = look_up(db, &messages.iter().flat_map(named).collect())?;
     known.extend(own.name.map(|name| (own.account, name)));
     for message in messages {
         let with_name = |account| Some((account, known.get(&account)?.clone()));
@@ -82,30 +83,28 @@ fn worded(news: &RoomEvent, known: &BTreeMap<AccountId, ShownName>, own: &Accoun
 }
 
 /// Returns the people who are mentioned: by their alias, or by its first part if only one member has that.
-async fn mentions(
-    db: &mut SqliteConnection,
-    message: &Message,
-    own: &Own,
-) -> Result<Vec<Mention>, VaultError> {
+fn mentions(db: &Connection, message: &Message, own: &Own) -> Result<Vec<Mention>, VaultError> {
     let typed = typed_mentions(message);
     if typed.is_empty() {
         return Ok(Vec::new());
     }
-    let rows = sql::query(
+    let mut people = BTreeMap::from([(own.account, own.alias.clone())]);
+    let take = |row: &Row<'_>| {
+        people.insert(id(row, "account", AccountId::from_slice)?, name(row, "alias")?);
+        Ok(())
+    };
+    db.each(
         "SELECT c.account, c.alias FROM json_each(?1) t CROSS JOIN contacts c ON c.alias = t.value
          UNION SELECT c.account, c.alias FROM json_each(?1) t
              CROSS JOIN contacts c ON c.alias > t.value || '@' AND c.alias < t.value || 'A'
          WHERE c.account = ?2 OR EXISTS (SELECT 1 FROM members m WHERE m.room = (SELECT coalesce(current, room) FROM rooms WHERE room = ?3) AND m.account = c.account)",
-    )
-    .bind(json_list(&typed)?)
-    .bind(message.peer_account.as_ref().map(|peer| peer.as_bytes().as_slice()))
-    .bind(message.room.as_ref().map(|room| room.as_bytes().as_slice()))
-    .fetch_all(db)
-    .await?;
-    let mut people = BTreeMap::from([(own.account, own.alias.clone())]);
-    for row in &rows {
-        people.insert(id(row, "account", AccountId::from_slice)?, name(row, "alias")?);
-    }
+        params![
+            json_list(&typed)?,
+            message.peer_account.as_ref().map(|peer| peer.as_bytes().as_slice()),
+            message.room.as_ref().map(|room| room.as_bytes().as_slice()),
+        ],
+        take,
+    )?;
     let mention = |typed: String| {
         let mut called = people.iter().filter(|(_, it)| it.name.as_str() == typed || it.to_string() == typed);
         let (account, alias) = called.next().filter(|_| called.next().is_none())?;
@@ -116,55 +115,57 @@ async fn mentions(
 }
 
 /// Returns the names of those accounts that have an alias, or a name that the user gave them.
-async fn look_up(
-    db: &mut SqliteConnection,
+fn look_up(
+    db: &Connection,
     accounts: &BTreeSet<AccountId>,
 ) -> Result<BTreeMap<AccountId, ShownName>, VaultError> {
-    let rows = sql::query(
-        "SELECT c.account, c.alias,
-             (SELECT json_extract(value, '$') FROM records WHERE name = 'name/' || a.value) AS given,
-             (SELECT name FROM colleagues WHERE account = c.account) AS listed,
-             (SELECT nullif(name, '') FROM profiles WHERE account = c.account) AS chosen
-         FROM json_each(?) a CROSS JOIN contacts c ON c.account = unhex(a.value)",
-    )
-    .bind(json_list(accounts)?)
-    .fetch_all(db)
-    .await?;
     let mut known = BTreeMap::new();
-    for row in &rows {
+    let take = |row: &Row<'_>| {
         let (account, alias) = (id(row, "account", AccountId::from_slice)?, optional_name(row, "alias")?);
-        let (given, chosen): (Option<&str>, _) = (row.try_get("given")?, row.try_get("chosen")?);
+        let (given, chosen) = (optional_text(row, "given")?, optional_text(row, "chosen")?);
         let names = Names {
             given,
-            listed: row.try_get("listed")?,
+            listed: optional_text(row, "listed")?,
             chosen,
             alias: alias.as_ref(),
             account: given.and(Some(&account)),
         };
         known.extend(names.shown().map(|name| (account, name)));
-    }
+        Ok(())
+    };
+    db.each(
+        "SELECT c.account, c.alias,
+             (SELECT json_extract(value, '$') FROM records WHERE name = 'name/' || a.value) AS given,
+             (SELECT name FROM colleagues WHERE account = c.account) AS listed,
+             (SELECT nullif(name, '') FROM profiles WHERE account = c.account) AS chosen
+         FROM json_each(?) a CROSS JOIN contacts c ON c.account = unhex(a.value)",
+        params![json_list(accounts)?],
+        take,
+    )?;
     Ok(known)
 }
 
-async fn own(db: &mut SqliteConnection) -> Result<Own, VaultError> {
-    let row = sql::query(
+fn own(db: &Connection) -> Result<Own, VaultError> {
+    let read = |row: &Row<'_>| {
+        // The claim names the account. The chain does too, but is slow to validate.
+        let claim: Signed<AliasClaim> = cbor(row, "claim")?;
+        let claim = claim.peek().map_err(|fault| VaultError::Content(format!("the own claim: {fault}")))?;
+        let alias: Alias = name(row, "alias")?;
+        let name = Names {
+            given: None,
+            listed: None,
+            chosen: optional_text(row, "chosen")?,
+            alias: Some(&alias),
+            account: None,
+        }
+        .shown();
+        Ok(Own { account: claim.account, alias, name })
+    };
+    db.one(
         "SELECT alias, claim, (SELECT value ->> 'name' FROM records WHERE name = 'profile') AS chosen FROM owner",
+        &[],
+        read,
     )
-    .fetch_one(db)
-    .await?;
-    // The claim names the account. The chain does too, but is slow to validate.
-    let claim: Signed<AliasClaim> = cbor(&row, "claim")?;
-    let claim = claim.peek().map_err(|fault| VaultError::Content(format!("the own claim: {fault}")))?;
-    let alias: Alias = name(&row, "alias")?;
-    let name = Names {
-        given: None,
-        listed: None,
-        chosen: row.try_get("chosen")?,
-        alias: Some(&alias),
-        account: None,
-    }
-    .shown();
-    Ok(Own { account: claim.account, alias, name })
 }
 
 fn json_list(values: &BTreeSet<impl serde::Serialize>) -> Result<String, VaultError> {

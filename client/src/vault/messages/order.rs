@@ -12,11 +12,12 @@
 
 use posthouse_spec::limits::{MAX_CLOCK_SKEW_MS, RETENTION_MS};
 use posthouse_spec::{MessageId, Millis};
+use rusqlite::{Connection, Row, params};
 
 use super::retention::ConversationId;
 use crate::error::VaultError;
 use crate::vault::db::columns::int;
-use crate::vault::db::sql::{self, SqliteConnection};
+use crate::vault::db::sql::{Sql as _, first};
 
 /// Number of bits that contain a part of the message id, as in migration 17.
 const ID_BITS: u32 = 20;
@@ -88,26 +89,17 @@ fn is_credible(written: Millis, taken: Millis) -> bool {
 
 /// Returns the time for an own message: `now`, or just after the previous
 /// message in the conversation.
-pub(crate) async fn written(
-    db: &mut SqliteConnection,
-    local: u64,
-    now: Millis,
-) -> Result<Millis, VaultError> {
-    Ok(now_or_after(last_before(db, local, Millis(u64::MAX)).await?, now))
+pub(crate) fn written(db: &Connection, local: u64, now: Millis) -> Result<Millis, VaultError> {
+    Ok(now_or_after(last_before(db, local, Millis(u64::MAX))?, now))
 }
 
 /// Returns the time for an own change of a conversation, in the same way as [`written`].
-pub(crate) async fn next(
-    db: &mut SqliteConnection,
-    within: &ConversationId,
-    now: Millis,
-) -> Result<Millis, VaultError> {
+pub(crate) fn next(db: &Connection, within: &ConversationId, now: Millis) -> Result<Millis, VaultError> {
     let sql = match within {
         ConversationId::Peer(_) => BEFORE_WITH_PEER,
         ConversationId::Room(_) => BEFORE_IN_ROOM,
     };
-    let last: Option<i64> =
-        sql::query_scalar(sql).bind(within.id()).bind(i64::MAX).bind(i64::MAX).fetch_optional(db).await?;
+    let last: Option<i64> = db.optional(sql, params![within.id(), i64::MAX, i64::MAX], first)?;
     Ok(now_or_after(last.map(|last| time(last.unsigned_abs())), now))
 }
 
@@ -118,23 +110,15 @@ fn now_or_after(last: Option<Millis>, now: Millis) -> Millis {
 
 /// Returns the time of the last message before this one in its conversation. Own messages count
 /// only if they are older than `own`.
-async fn last_before(
-    db: &mut SqliteConnection,
-    local: u64,
-    own: Millis,
-) -> Result<Option<Millis>, VaultError> {
-    let row = sql::query("SELECT peer, room FROM messages WHERE local = ?")
-        .bind(int(local))
-        .fetch_optional(&mut *db)
-        .await?;
-    let Some(row) = row else { return Ok(None) };
-    let peer: Option<&[u8]> = row.try_get("peer")?;
+fn last_before(db: &Connection, local: u64, own: Millis) -> Result<Option<Millis>, VaultError> {
+    let read = |row: &Row<'_>| Ok((row.get::<_, Option<Vec<u8>>>("peer")?, row.get("room")?));
+    let found = db.optional("SELECT peer, room FROM messages WHERE local = ?", params![int(local)], read)?;
+    let Some((peer, room)) = found else { return Ok(None) };
     let (sql, id) = match peer {
         Some(peer) => (BEFORE_WITH_PEER, Some(peer)),
-        None => (BEFORE_IN_ROOM, row.try_get("room")?),
+        None => (BEFORE_IN_ROOM, room),
     };
-    let last: Option<i64> =
-        sql::query_scalar(sql).bind(id).bind(int(local)).bind(int(own.0)).fetch_optional(db).await?;
+    let last: Option<i64> = db.optional(sql, params![id, int(local), int(own.0)], first)?;
     Ok(last.map(|last| time(last.unsigned_abs())))
 }
 
@@ -153,23 +137,19 @@ const BEFORE_WITH_PEER: &str = before!("peer");
 const BEFORE_IN_ROOM: &str = before!("room");
 
 /// Stores the time of an own message.
-pub(crate) async fn put(
-    db: &mut SqliteConnection,
+pub(crate) fn put(
+    db: &Connection,
     local: u64,
     written: Millis,
     id: Option<&MessageId>,
 ) -> Result<(), VaultError> {
-    sql::query("UPDATE messages SET moment = ? WHERE local = ?")
-        .bind(moment(written, id))
-        .bind(int(local))
-        .execute(db)
-        .await?;
+    db.run("UPDATE messages SET moment = ? WHERE local = ?", params![moment(written, id), int(local)])?;
     Ok(())
 }
 
 /// Stores the time of a system message. `live` is as for [`put_undated`].
-pub(crate) async fn put_event(
-    db: &mut SqliteConnection,
+pub(crate) fn put_event(
+    db: &Connection,
     local: u64,
     happened: EventTime,
     live: bool,
@@ -179,35 +159,28 @@ pub(crate) async fn put_event(
         EventTime::At { time, id } => (time, id),
         EventTime::Decided(stated) => {
             // A hub must not be able to hide a new member far up in the history.
-            let last = last_before(&mut *db, local, Millis(0)).await?.unwrap_or_default();
+            let last = last_before(db, local, Millis(0))?.unwrap_or_default();
             match stated.filter(|time| *time <= now.after(MAX_AHEAD_MS) && last <= time.after(MAX_AHEAD_MS)) {
                 Some(time) => (time, None),
-                None => return put_undated(db, local, live, now).await,
+                None => return put_undated(db, local, live, now),
             }
         }
     };
-    sql::query("UPDATE messages SET sent = ?, moment = ? WHERE local = ?")
-        .bind(int(time.0))
-        .bind(moment(time, id.as_ref()))
-        .bind(int(local))
-        .execute(db)
-        .await?;
+    db.run(
+        "UPDATE messages SET sent = ?, moment = ? WHERE local = ?",
+        params![int(time.0), moment(time, id.as_ref()), int(local)],
+    )?;
     Ok(())
 }
 
 /// Places an entry of unknown time just after the previous message: a system message, or a
 /// placeholder for a message that could not be decrypted. `live` says whether this device learned
 /// of it immediately.
-pub(crate) async fn put_undated(
-    db: &mut SqliteConnection,
-    local: u64,
-    live: bool,
-    now: Millis,
-) -> Result<(), VaultError> {
+pub(crate) fn put_undated(db: &Connection, local: u64, live: bool, now: Millis) -> Result<(), VaultError> {
     let own = if live { Millis(u64::MAX) } else { Millis(now.0.saturating_sub(JUST_WRITTEN_MS)) };
-    let behind = last_before(&mut *db, local, own).await?.map(|last| last.after(1));
+    let behind = last_before(db, local, own)?.map(|last| last.after(1));
     let at = behind.filter(|behind| *behind <= now || is_credible(*behind, now)).unwrap_or(now);
-    put(db, local, at, None).await
+    put(db, local, at, None)
 }
 
 #[cfg(test)]

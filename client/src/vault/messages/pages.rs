@@ -4,14 +4,15 @@
 //! messages have a lower rank and come first.
 
 use posthouse_spec::{AccountId, Alias, Millis, RoomId};
+use rusqlite::{Connection, Row, params};
 
 use super::message;
 use super::message::SELECT;
 use crate::error::VaultError;
 use crate::model::message::Message;
 use crate::model::message::Page;
-use crate::vault::db::columns::{int, optional_id, optional_name};
-use crate::vault::db::sql::{self, AssertSqlSafe, SqliteConnection};
+use crate::vault::db::columns::{int, optional_bytes, optional_id, optional_name};
+use crate::vault::db::sql::{Sql as _, first};
 
 /// Rank of messages that were not imported, as in migration 4.
 const LIVE: i64 = 1 << 62;
@@ -95,16 +96,12 @@ impl Scope {
 
 /// Returns the selection for an alias that is pinned to `peer`. If no message waits for a room, the
 /// account is sufficient, and SQLite can read a page without sorting all messages.
-pub(crate) async fn with(
-    db: &mut SqliteConnection,
-    alias: &Alias,
-    peer: Option<AccountId>,
-) -> Result<Scope, VaultError> {
-    let waiting: bool =
-        sql::query_scalar("SELECT EXISTS (SELECT 1 FROM messages WHERE peer IS NULL AND to_alias = ?)")
-            .bind(alias.to_string())
-            .fetch_one(db)
-            .await?;
+pub(crate) fn with(db: &Connection, alias: &Alias, peer: Option<AccountId>) -> Result<Scope, VaultError> {
+    let waiting: bool = db.one(
+        "SELECT EXISTS (SELECT 1 FROM messages WHERE peer IS NULL AND to_alias = ?)",
+        params![alias.to_string()],
+        first,
+    )?;
     Ok(match peer {
         Some(peer) if !waiting => Scope::Peer(peer),
         peer => Scope::With { alias: alias.clone(), peer },
@@ -144,41 +141,39 @@ pub(crate) enum Order {
 }
 
 /// Returns the first messages in this order.
-pub(crate) async fn read(
-    db: &mut SqliteConnection,
+pub(crate) fn read(
+    db: &Connection,
     scope: &Scope,
     filter: Filter<'_>,
     order: Order,
     limit: u64,
 ) -> Result<Vec<Message>, VaultError> {
-    let (after, before) = (position(&mut *db, filter.after).await?, position(&mut *db, filter.before).await?);
+    let (after, before) = (position(db, filter.after)?, position(db, filter.before)?);
     let after = after.map(|it| Position { local: it.local - i64::from(filter.is_inclusive), ..it });
     let is_common = match filter.indexed {
-        Some(terms) => sql::query("SELECT 1 FROM message_text WHERE message_text MATCH ? LIMIT 1 OFFSET +?")
-            .bind(terms)
-            .bind(MANY_MATCHES)
-            .fetch_optional(&mut *db)
-            .await?
-            .is_some(),
+        Some(terms) => db.exists(
+            "SELECT 1 FROM message_text WHERE message_text MATCH ? LIMIT 1 OFFSET +?",
+            params![terms, MANY_MATCHES],
+        )?,
         None => false,
     };
     let sql = statement(scope, &filter, order, is_common);
     // All parts of the statement are constants of this file.
-    let mut query = sql::query(AssertSqlSafe(sql)).bind(scope.id()).bind(scope.alias());
-    for position in [after, before] {
-        query = query
-            .bind(position.map(|position| position.rank))
-            .bind(position.map(|position| position.moment))
-            .bind(position.map(|position| position.local));
-    }
-    let rows = query
-        .bind(filter.since.map_or(0, |since| int(since.0)))
-        .bind(filter.until.map_or(i64::MAX, |until| int(until.0)))
-        .bind(filter.indexed)
-        .bind(int(limit))
-        .fetch_all(&mut *db)
-        .await?;
-    message::read_all(db, &rows).await
+    let params = params![
+        scope.id(),
+        scope.alias(),
+        after.map(|after| after.rank),
+        after.map(|after| after.moment),
+        after.map(|after| after.local),
+        before.map(|before| before.rank),
+        before.map(|before| before.moment),
+        before.map(|before| before.local),
+        filter.since.map_or(0, |since| int(since.0)),
+        filter.until.map_or(i64::MAX, |until| int(until.0)),
+        filter.indexed,
+        int(limit),
+    ];
+    message::read_all(db, &sql, params)
 }
 
 /// Returns the SQL statement. [`read`] binds its parameters.
@@ -224,8 +219,8 @@ fn statement(scope: &Scope, filter: &Filter<'_>, order: Order, is_common: bool) 
 
 /// Returns SQLite's query plan for a page.
 #[cfg(test)]
-pub(crate) async fn plan(
-    db: &mut SqliteConnection,
+pub(crate) fn plan(
+    db: &Connection,
     scope: &Scope,
     place: Option<u64>,
     order: Order,
@@ -236,12 +231,14 @@ pub(crate) async fn plan(
     };
     let sql = format!("EXPLAIN QUERY PLAN {}", statement(scope, &filter, order, false));
     let mut steps = Vec::new();
-    for row in sql::query(AssertSqlSafe(sql)).fetch_all(db).await? {
+    let take = |row: &Row<'_>| {
         // Steps with a parent belong to the subqueries of a single message.
-        if row.try_get::<i64, _>("parent")? == 0 {
-            steps.push(row.try_get("detail")?);
+        if row.get::<_, i64>("parent")? == 0 {
+            steps.push(row.get("detail")?);
         }
-    }
+        Ok(())
+    };
+    db.each(&sql, &[&rusqlite::types::Null as _; 12], take)?;
     Ok(steps)
 }
 
@@ -259,39 +256,31 @@ struct Position {
 
 /// Returns the sort key for a local id. A deleted message is placed after the one that arrived
 /// before it, and an id that was never used after all messages.
-async fn position(db: &mut SqliteConnection, place: Option<u64>) -> Result<Option<Position>, VaultError> {
+fn position(db: &Connection, place: Option<u64>) -> Result<Option<Position>, VaultError> {
     let Some(local) = place.map(int) else { return Ok(None) };
-    let row = sql::query("SELECT rank, moment FROM messages WHERE local = ?")
-        .bind(local)
-        .fetch_optional(&mut *db)
-        .await?;
-    if let Some(row) = row {
-        return Ok(Some(Position { rank: row.try_get("rank")?, moment: row.try_get("moment")?, local }));
+    let read = |row: &Row<'_>| Ok(Position { rank: row.get("rank")?, moment: row.get("moment")?, local });
+    if let Some(position) =
+        db.optional("SELECT rank, moment FROM messages WHERE local = ?", params![local], read)?
+    {
+        return Ok(Some(position));
     }
-    let moment = sql::query_scalar(
+    let moment = db.one(
         "SELECT CASE WHEN EXISTS (SELECT 1 FROM messages WHERE local > ?1) THEN coalesce(
-             (SELECT moment FROM messages WHERE local < ?1 AND rank = ?2 ORDER BY local DESC LIMIT 1), 0) ELSE ?3 END",
-    )
-    .bind(local)
-    .bind(LIVE)
-    .bind(i64::MAX)
-    .fetch_one(db)
-    .await?;
+         (SELECT moment FROM messages WHERE local < ?1 AND rank = ?2 ORDER BY local DESC LIMIT 1), 0) ELSE ?3 END",
+        params![local, LIVE, i64::MAX],
+        first,
+    )?;
     Ok(Some(Position { rank: LIVE, moment, local }))
 }
 
 /// Returns a page of a conversation, the oldest message first.
-pub(crate) async fn page(
-    db: &mut SqliteConnection,
-    scope: &Scope,
-    page: Page,
-) -> Result<Vec<Message>, VaultError> {
-    page_from(db, scope, page, false).await
+pub(crate) fn page(db: &Connection, scope: &Scope, page: Page) -> Result<Vec<Message>, VaultError> {
+    page_from(db, scope, page, false)
 }
 
 /// Returns such a page, which may begin with the message `after` itself.
-pub(crate) async fn page_from(
-    db: &mut SqliteConnection,
+pub(crate) fn page_from(
+    db: &Connection,
     scope: &Scope,
     page: Page,
     is_inclusive: bool,
@@ -301,32 +290,29 @@ pub(crate) async fn page_from(
         Filter { after: page.after, is_inclusive, before: page.before, pinned, starred, ..Filter::default() };
     let limit = page.limit.unwrap_or(u64::MAX);
     if page.after.is_some() && page.before.is_none() {
-        return read(db, scope, filter, Order::OldestFirst, limit).await;
+        return read(db, scope, filter, Order::OldestFirst, limit);
     }
-    let mut messages = read(db, scope, filter, Order::NewestFirst, limit).await?;
+    let mut messages = read(db, scope, filter, Order::NewestFirst, limit)?;
     messages.reverse();
     Ok(messages)
 }
 
 /// Returns all conversations with messages, in the order in which they began. Each message belongs
 /// to exactly one.
-pub(crate) async fn conversations(db: &mut SqliteConnection) -> Result<Vec<Scope>, VaultError> {
-    let rows = sql::query(
+pub(crate) fn conversations(db: &Connection) -> Result<Vec<Scope>, VaultError> {
+    db.all(
         "SELECT peer, CASE WHEN peer IS NULL THEN to_alias END AS alias,
              CASE WHEN peer IS NULL AND to_alias IS NULL THEN room END AS room
          FROM messages WHERE kind NOT IN ('control', 'mark') GROUP BY 1, 2, 3 ORDER BY min(sent), min(local)",
-    )
-    .fetch_all(db)
-    .await?;
-    rows.iter()
-        .map(|row| {
+        &[],
+        |row| {
             let peer = optional_id(row, "peer", AccountId::from_slice)?;
             let alias = optional_name(row, "alias")?;
-            Ok(match (peer, alias, row.try_get::<Option<&[u8]>, _>("room")?) {
+            Ok(match (peer, alias, optional_bytes(row, "room")?) {
                 (Some(peer), ..) => Scope::Peer(peer),
                 (None, Some(alias), _) => Scope::Alias(alias),
                 (None, None, _) => Scope::Nobody(optional_id(row, "room", RoomId::from_slice)?),
             })
-        })
-        .collect()
+        },
+    )
 }

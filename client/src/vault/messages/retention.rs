@@ -6,10 +6,11 @@
 use std::fmt;
 
 use posthouse_spec::{AccountId, Millis, RoomId};
+use rusqlite::{Connection, params};
 
 use crate::error::VaultError;
 use crate::vault::db::columns::{int, number};
-use crate::vault::db::sql::{self, SqliteConnection};
+use crate::vault::db::sql::Sql as _;
 
 /// Milliseconds in a day.
 const DAY: u64 = 24 * 60 * 60 * 1000;
@@ -45,61 +46,49 @@ impl fmt::Display for ConversationId {
 }
 
 /// Returns the number of days for which a conversation is kept, or `None` for no limit.
-pub(crate) async fn of(db: &mut SqliteConnection, kept: &ConversationId) -> Result<Option<u64>, VaultError> {
-    sql::query("SELECT days FROM retention WHERE conversation = ?")
-        .bind(kept.id())
-        .fetch_optional(db)
-        .await?
-        .map(|row| number(&row, "days"))
-        .transpose()
+pub(crate) fn of(db: &Connection, kept: &ConversationId) -> Result<Option<u64>, VaultError> {
+    db.optional("SELECT days FROM retention WHERE conversation = ?", params![kept.id()], |row| {
+        number(row, "days")
+    })
 }
 
 /// Sets the number of days for which a conversation is kept.
-pub(crate) async fn set(
-    db: &mut SqliteConnection,
-    kept: &ConversationId,
-    days: Option<u64>,
-) -> Result<(), VaultError> {
+pub(crate) fn set(db: &Connection, kept: &ConversationId, days: Option<u64>) -> Result<(), VaultError> {
     match days {
         Some(days) => {
-            sql::query(
+            db.run(
                 "INSERT INTO retention (conversation, days) VALUES (?, ?)
                  ON CONFLICT (conversation) DO UPDATE SET days = excluded.days",
-            )
-            .bind(kept.id())
-            .bind(int(days))
-            .execute(db)
-            .await?;
+                params![kept.id(), int(days)],
+            )?;
         }
         None => {
-            sql::query("DELETE FROM retention WHERE conversation = ?").bind(kept.id()).execute(db).await?;
+            db.run("DELETE FROM retention WHERE conversation = ?", params![kept.id()])?;
         }
     }
     Ok(())
 }
 
 /// Deletes a batch of messages that are too old, and returns their number.
-pub(crate) async fn delete_batch(db: &mut SqliteConnection, now: Millis) -> Result<u64, VaultError> {
-    let rules = sql::query("SELECT conversation, days FROM retention").fetch_all(&mut *db).await?;
+pub(crate) fn delete_batch(db: &Connection, now: Millis) -> Result<u64, VaultError> {
+    let rules = db.all("SELECT conversation, days FROM retention", &[], |row| {
+        Ok((row.get::<_, Vec<u8>>("conversation")?, number(row, "days")?))
+    })?;
     let mut deleted = 0;
-    for rule in &rules {
-        let cut = now.0.saturating_sub(number(rule, "days")?.saturating_mul(DAY));
+    for (conversation, days) in rules {
+        let cut = now.0.saturating_sub(days.saturating_mul(DAY));
         let room = u64::from(BATCH).saturating_sub(deleted);
-        let done = sql::query(
+        let done = db.run(
             "DELETE FROM messages WHERE local IN (
-                 SELECT local FROM messages
-                 WHERE ((peer = ?1 AND sent < ?2) OR (room = ?1 AND peer IS NULL AND sent < ?2)
-                     OR (peer IS NULL AND sent < ?2 AND to_alias = (SELECT alias FROM contacts WHERE account = ?1)))
-                     AND (coalesce(received, 0) < ?2 OR details -> 'origin' IS NOT NULL)
-                     AND local NOT IN (SELECT local FROM intents UNION ALL SELECT local FROM outbox)
-                 LIMIT +?3)",
-        )
-        .bind(rule.try_get::<&[u8], _>("conversation")?)
-        .bind(int(cut))
-        .bind(int(room))
-        .execute(&mut *db)
-        .await?;
-        deleted += done.rows_affected();
+             SELECT local FROM messages
+             WHERE ((peer = ?1 AND sent < ?2) OR (room = ?1 AND peer IS NULL AND sent < ?2)
+                 OR (peer IS NULL AND sent < ?2 AND to_alias = (SELECT alias FROM contacts WHERE account = ?1)))
+                 AND (coalesce(received, 0) < ?2 OR details -> 'origin' IS NOT NULL)
+                 AND local NOT IN (SELECT local FROM intents UNION ALL SELECT local FROM outbox)
+             LIMIT +?3)",
+            params![conversation, int(cut), int(room)],
+        )?;
+        deleted += done;
         if deleted >= u64::from(BATCH) {
             break;
         }

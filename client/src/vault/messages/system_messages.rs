@@ -4,6 +4,7 @@
 use posthouse_spec::limits::RETENTION_MS;
 use posthouse_spec::room::Membership;
 use posthouse_spec::{AccountId, MessageId, Millis, RoomId};
+use rusqlite::{Connection, Row, params};
 
 use super::order::EventTime;
 use super::{order, undecrypted};
@@ -11,12 +12,12 @@ use crate::error::VaultError;
 use crate::model::body::Details;
 use crate::model::moving::ChatNotice;
 use crate::model::room::{MessageKind, RoomEvent};
-use crate::vault::db::columns::{int, json_column, number};
-use crate::vault::db::sql::{self, SqliteConnection, SqliteRow};
+use crate::vault::db::columns::{int, json_column, number, optional_text, text};
+use crate::vault::db::sql::{Sql as _, first};
 
 /// Reads the event of a system message from a row.
-pub(crate) fn news(row: &SqliteRow) -> Result<Option<RoomEvent>, VaultError> {
-    let json = row.try_get::<Option<&str>, _>("news")?;
+pub(crate) fn news(row: &Row<'_>) -> Result<Option<RoomEvent>, VaultError> {
+    let json = optional_text(row, "news")?;
     json.map(serde_json::from_str)
         .transpose()
         .map_err(|error| VaultError::Content(format!("a system message: {error}")))
@@ -48,115 +49,99 @@ pub(crate) struct SystemMessage<'a> {
 }
 
 /// Stores a system message, and returns its local id.
-pub(crate) async fn insert(
-    db: &mut SqliteConnection,
-    line: &SystemMessage<'_>,
-    now: Millis,
-) -> Result<u64, VaultError> {
+pub(crate) fn insert(db: &Connection, line: &SystemMessage<'_>, now: Millis) -> Result<u64, VaultError> {
     let news = written(line.news)?;
-    let row = sql::query(
+    let local = db.one(
         "INSERT INTO messages (room, peer, account, outgoing, sent, received, text, state, kind, news, details)
          VALUES (coalesce((SELECT chat FROM rooms WHERE room = ?1), ?1), iif(?1 = ?2, ?2, (SELECT peer FROM rooms WHERE room = ?1)),
              ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10) RETURNING local",
-    )
-    .bind(line.room.as_bytes().as_slice())
-    .bind(line.by.map(|by| by.as_bytes().as_slice()))
-    .bind(line.own)
-    .bind(int(now.0))
-    .bind(int(now.0))
-    .bind(line.text)
-    .bind(if line.own { "accepted" } else { "received" })
-    .bind(MessageKind::Room.name())
-    .bind(news).bind(json_column(&Details { notice: line.notice.clone(), ..Details::default() })?)
-    .fetch_one(&mut *db)
-    .await?;
-    let local = number(&row, "local")?;
-    order::put_event(db, local, line.time, line.live, now).await?;
+        params![
+            line.room.as_bytes(),
+            line.by.map(|by| by.as_bytes().as_slice()),
+            line.own,
+            int(now.0),
+            int(now.0),
+            line.text,
+            if line.own { "accepted" } else { "received" },
+            MessageKind::Room.name(),
+            news,
+            json_column(&Details { notice: line.notice.clone(), ..Details::default() })?,
+        ],
+        |row| number(row, "local"),
+    )?;
+    order::put_event(db, local, line.time, line.live, now)?;
     Ok(local)
 }
 
 /// Returns the system messages that name an account.
-pub(crate) async fn about_account(
-    db: &mut SqliteConnection,
+pub(crate) fn about_account(
+    db: &Connection,
     account: &AccountId,
 ) -> Result<Vec<(u64, RoomEvent)>, VaultError> {
-    let rows = sql::query(
-        "SELECT local, news FROM messages WHERE news IS NOT NULL AND instr(news, ?) > 0 ORDER BY local",
-    )
-    .bind(account.to_string())
-    .fetch_all(db)
-    .await?;
     let mut lines = Vec::new();
-    for row in &rows {
+    let take = |row: &Row<'_>| {
         if let Some(news) = news(row)? {
             lines.push((number(row, "local")?, news));
         }
-    }
+        Ok(())
+    };
+    db.each(
+        "SELECT local, news FROM messages WHERE news IS NOT NULL AND instr(news, ?) > 0 ORDER BY local",
+        params![account.to_string()],
+        take,
+    )?;
     Ok(lines)
 }
 
 /// Returns the notices about an account among the last 1,000 rows. No index covers notices, and an alias follows within moments.
-pub(crate) async fn recent_notices(
-    db: &mut SqliteConnection,
+pub(crate) fn recent_notices(
+    db: &Connection,
     account: &AccountId,
 ) -> Result<Vec<(u64, ChatNotice)>, VaultError> {
-    let query = sql::query(
+    let mut notices = Vec::new();
+    let take = |row: &Row<'_>| {
+        if let Ok(notice) = serde_json::from_str(text(row, "notice")?) {
+            notices.push((number(row, "local")?, notice));
+        }
+        Ok(())
+    };
+    db.each(
         "SELECT local, details -> '$.notice' AS notice FROM messages NOT INDEXED
          WHERE local > (SELECT max(local) FROM messages) - 1000 AND kind = 'room' AND details ->> '$.notice.account' = ?",
-    );
-    let mut notices = Vec::new();
-    for row in query.bind(account.to_string()).fetch_all(db).await? {
-        if let Ok(notice) = serde_json::from_str(&row.try_get::<String, _>("notice")?) {
-            notices.push((number(&row, "local")?, notice));
-        }
-    }
+        params![account.to_string()],
+        take,
+    )?;
     Ok(notices)
 }
 
 /// Replaces the text of a system message.
-pub(crate) async fn set_text(db: &mut SqliteConnection, local: u64, text: &str) -> Result<(), VaultError> {
-    sql::query("UPDATE messages SET text = ? WHERE local = ?")
-        .bind(text)
-        .bind(int(local))
-        .execute(db)
-        .await?;
+pub(crate) fn set_text(db: &Connection, local: u64, text: &str) -> Result<(), VaultError> {
+    db.run("UPDATE messages SET text = ? WHERE local = ?", params![text, int(local)])?;
     Ok(())
 }
 
 /// Queues a control message for a room, and returns its local id.
-pub(crate) async fn insert_control(
-    db: &mut SqliteConnection,
+pub(crate) fn insert_control(
+    db: &Connection,
     room: &RoomId,
     author: &AccountId,
     content: &[u8],
     now: Millis,
 ) -> Result<u64, VaultError> {
-    let row = sql::query(
+    db.one(
         "INSERT INTO messages (room, account, outgoing, sent, content, state, kind)
          VALUES (?, ?, 1, ?, ?, 'queued', 'control') RETURNING local",
+        params![room.as_bytes(), author.as_bytes(), int(now.0), content],
+        |row| number(row, "local"),
     )
-    .bind(room.as_bytes().as_slice())
-    .bind(author.as_bytes().as_slice())
-    .bind(int(now.0))
-    .bind(content)
-    .fetch_one(db)
-    .await?;
-    number(&row, "local")
 }
 
 /// Deletes control messages that are so old that no device can request them again.
-pub(crate) async fn delete_old_control(
-    db: &mut SqliteConnection,
-    room: &RoomId,
-    now: Millis,
-) -> Result<(), VaultError> {
-    sql::query(
+pub(crate) fn delete_old_control(db: &Connection, room: &RoomId, now: Millis) -> Result<(), VaultError> {
+    db.run(
         "DELETE FROM messages WHERE room = ? AND sent < ? AND kind = 'control' AND state IN ('accepted', 'received')",
-    )
-    .bind(room.as_bytes().as_slice())
-    .bind(int(now.0.saturating_sub(RETENTION_MS)))
-    .execute(db)
-    .await?;
+        params![room.as_bytes(), int(now.0.saturating_sub(RETENTION_MS))],
+    )?;
     Ok(())
 }
 
@@ -173,120 +158,114 @@ pub(crate) struct ControlMessage<'a> {
 }
 
 /// Records a control message. Returns `false` if it was received before.
-pub(crate) async fn note_control(
-    db: &mut SqliteConnection,
+pub(crate) fn note_control(
+    db: &Connection,
     control: &ControlMessage<'_>,
     now: Millis,
 ) -> Result<bool, VaultError> {
-    undecrypted::close(&mut *db, control.body_hash).await?;
-    let done = sql::query(
+    undecrypted::close(db, control.body_hash)?;
+    let done = db.run(
         "INSERT INTO messages (room, peer, account, id, outgoing, sent, received, state, kind, body_hash)
          VALUES (?1, (SELECT peer FROM rooms WHERE room = ?1), ?2, ?3, 0, ?4, ?5, 'received', 'control', ?6)
          ON CONFLICT DO NOTHING",
-    )
-    .bind(control.room.as_bytes().as_slice())
-    .bind(control.account.as_bytes().as_slice())
-    .bind(control.id.as_bytes().as_slice())
-    .bind(int(control.sent.0))
-    .bind(int(now.0))
-    .bind(control.body_hash.as_slice())
-    .execute(db)
-    .await?;
-    Ok(done.rows_affected() > 0)
+        params![
+            control.room.as_bytes(),
+            control.account.as_bytes(),
+            control.id.as_bytes(),
+            int(control.sent.0),
+            int(now.0),
+            control.body_hash.as_slice(),
+        ],
+    )?;
+    Ok(done > 0)
 }
 
 /// Checks whether the last addition of an account to a group was made by a member, as far as the history tells.
-pub(crate) async fn was_added_by(
-    db: &mut SqliteConnection,
+pub(crate) fn was_added_by(
+    db: &Connection,
     chat: &RoomId,
     account: &AccountId,
     by: &AccountId,
 ) -> Result<bool, VaultError> {
-    let query = sql::query_scalar("SELECT (SELECT news ->> 'by' FROM messages WHERE room = ? AND news IS NOT NULL AND news ->> 'news' = 'added'
-             AND instr(news ->> 'accounts', ?) > 0 ORDER BY local DESC LIMIT 1) IS ?");
-    Ok(query
-        .bind(chat.as_bytes().as_slice())
-        .bind(account.to_string())
-        .bind(by.to_string())
-        .fetch_one(db)
-        .await?)
+    db.one(
+        "SELECT (SELECT news ->> 'by' FROM messages WHERE room = ? AND news IS NOT NULL AND news ->> 'news' = 'added'
+         AND instr(news ->> 'accounts', ?) > 0 ORDER BY local DESC LIMIT 1) IS ?",
+        params![chat.as_bytes(), account.to_string(), by.to_string()],
+        first,
+    )
 }
 
 /// Checks whether the newest line of a chat about its owners says that it has none.
-pub(crate) async fn is_told_ownerless(db: &mut SqliteConnection, chat: &RoomId) -> Result<bool, VaultError> {
-    let query = sql::query_scalar(
+pub(crate) fn is_told_ownerless(db: &Connection, chat: &RoomId) -> Result<bool, VaultError> {
+    db.one(
         "SELECT coalesce((SELECT details ->> '$.notice.notice' = 'ownerless' FROM messages WHERE room = ? AND kind = 'room'
          AND details ->> '$.notice.notice' IN ('ownerless', 'inherited') ORDER BY local DESC LIMIT 1), 0)",
-    );
-    Ok(query.bind(chat.as_bytes().as_slice()).fetch_one(db).await?)
+        params![chat.as_bytes()],
+        first,
+    )
 }
 
 /// Checks whether a chat has a line about something that a member did at a time.
-pub(crate) async fn has_event(
-    db: &mut SqliteConnection,
+pub(crate) fn has_event(
+    db: &Connection,
     chat: &RoomId,
     by: &AccountId,
     time: Millis,
 ) -> Result<bool, VaultError> {
-    let query = sql::query_scalar(
+    db.one(
         "SELECT EXISTS (SELECT 1 FROM messages WHERE room = ? AND sent = ? AND +account = ? AND kind = 'room')",
-    );
-    Ok(query
-        .bind(chat.as_bytes().as_slice())
-        .bind(int(time.0))
-        .bind(by.as_bytes().as_slice())
-        .fetch_one(db)
-        .await?)
+        params![chat.as_bytes(), int(time.0), by.as_bytes()],
+        first,
+    )
 }
 
 /// Checks whether a chat has a line that reminds its owner of its teams.
-pub(crate) async fn is_told_of_teams(db: &mut SqliteConnection, chat: &RoomId) -> Result<bool, VaultError> {
-    let query = sql::query_scalar(
+pub(crate) fn is_told_of_teams(db: &Connection, chat: &RoomId) -> Result<bool, VaultError> {
+    db.one(
         "SELECT EXISTS (SELECT 1 FROM messages WHERE room = ? AND kind = 'room' AND details ->> '$.notice.notice' = 'teams-unconfirmed')",
-    );
-    Ok(query.bind(chat.as_bytes().as_slice()).fetch_one(db).await?)
+        params![chat.as_bytes()],
+        first,
+    )
 }
 
 /// Checks whether a chat has got a line with this notice since a time.
-pub(crate) async fn has_notice(
-    db: &mut SqliteConnection,
+pub(crate) fn has_notice(
+    db: &Connection,
     chat: &RoomId,
     notice: &ChatNotice,
     since: Millis,
 ) -> Result<bool, VaultError> {
-    let query = sql::query_scalar(
+    db.one(
         "SELECT EXISTS (SELECT 1 FROM messages WHERE room = ? AND kind = 'room' AND received >= ? AND details -> '$.notice' = json(?))",
-    );
-    let query =
-        query.bind(chat.as_bytes().as_slice()).bind(int(since.0)).bind(json_column(&Some(notice.clone()))?);
-    Ok(query.fetch_one(db).await?)
+        params![chat.as_bytes(), int(since.0), json_column(&Some(notice.clone()))?],
+        first,
+    )
 }
 
 /// Checks whether a chat has a [`ChatNotice::RemovalDisputed`] that is later than the decision for a membership.
-pub(crate) async fn has_dispute(
-    db: &mut SqliteConnection,
+pub(crate) fn has_dispute(
+    db: &Connection,
     chat: &RoomId,
     membership: &Membership,
 ) -> Result<bool, VaultError> {
-    let query = sql::query_scalar(
+    db.one(
         "SELECT EXISTS (SELECT 1 FROM messages WHERE room = ? AND kind = 'room' AND received > ?
-             AND details ->> '$.notice.notice' = 'removal-disputed' AND details ->> '$.notice.account' = ?)",
-    );
-    let query = query
-        .bind(chat.as_bytes().as_slice())
-        .bind(int(membership.time.0))
-        .bind(membership.account.to_string());
-    Ok(query.fetch_one(db).await?)
+         AND details ->> '$.notice.notice' = 'removal-disputed' AND details ->> '$.notice.account' = ?)",
+        params![chat.as_bytes(), int(membership.time.0), membership.account.to_string()],
+        first,
+    )
 }
 
 /// Deletes a notice that was added `since` a time, and has turned out to be wrong.
-pub(crate) async fn delete_notice(
-    db: &mut SqliteConnection,
+pub(crate) fn delete_notice(
+    db: &Connection,
     chat: &RoomId,
     notice: ChatNotice,
     since: Millis,
 ) -> Result<(), VaultError> {
-    sql::query("DELETE FROM messages WHERE room = ? AND kind = 'room' AND received >= ? AND details -> '$.notice' = json(?)")
-        .bind(chat.as_bytes().as_slice()).bind(int(since.0)).bind(json_column(&Some(notice))?).execute(db).await?;
+    db.run(
+        "DELETE FROM messages WHERE room = ? AND kind = 'room' AND received >= ? AND details -> '$.notice' = json(?)",
+        params![chat.as_bytes(), int(since.0), json_column(&Some(notice))?],
+    )?;
     Ok(())
 }

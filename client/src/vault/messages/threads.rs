@@ -1,10 +1,12 @@
 //! Threads: a message, the replies to it, and the replies to those.
 
+use rusqlite::{Connection, params};
+
 use super::message::{self, SELECT};
 use crate::error::VaultError;
 use crate::model::message::Message;
 use crate::vault::db::columns::int;
-use crate::vault::db::sql::{self, AssertSqlSafe, SqliteConnection};
+use crate::vault::db::sql::Sql as _;
 
 /// Maximum number of messages that are followed from the given one.
 const MAX_THREAD: u32 = 5000;
@@ -25,17 +27,13 @@ const THREAD: &str = "WHERE m.local IN (WITH RECURSIVE
     ORDER BY +m.rank, m.moment, m.local";
 
 /// Returns the thread that a message belongs to, in the order of its conversation. It is empty if there is no such message.
-pub(crate) async fn of(db: &mut SqliteConnection, local: u64) -> Result<Vec<Message>, VaultError> {
+pub(crate) fn of(db: &Connection, local: u64) -> Result<Vec<Message>, VaultError> {
     // Both parts are constants.
-    let query = sql::query(AssertSqlSafe(format!("{SELECT}{THREAD}")));
-    let rows = query.bind(int(local)).bind(MAX_THREAD).fetch_all(&mut *db).await?;
-    message::read_all(db, &rows).await
+    message::read_all(db, &format!("{SELECT}{THREAD}"), params![int(local), MAX_THREAD])
 }
 
 /// Returns all steps of SQLite's plan for a thread.
 #[cfg(test)]
-pub(crate) async fn plan(db: &mut SqliteConnection) -> Result<Vec<String>, VaultError> {
-    let rows =
-        sql::query(AssertSqlSafe(format!("EXPLAIN QUERY PLAN {SELECT}{THREAD}"))).fetch_all(db).await?;
-    rows.iter().map(|row| Ok(row.try_get("detail")?)).collect()
+pub(crate) fn plan(db: &Connection) -> Result<Vec<String>, VaultError> {
+    db.all(&format!("EXPLAIN QUERY PLAN {SELECT}{THREAD}"), &[], |row| Ok(row.get("detail")?))
 }

@@ -1,10 +1,11 @@
 //! Decrypted messages that wait for their sender's chain or are postponed, in the order in which they came.
 
 use posthouse_spec::{AccountId, DeviceId, Domain, Epoch, Millis, RoomId};
+use rusqlite::{Connection, Row, params};
 
 use crate::error::VaultError;
 use crate::vault::db::columns::{id, int, name, number};
-use crate::vault::db::sql::{self, SqliteConnection, SqliteRow};
+use crate::vault::db::sql::{Sql as _, first};
 
 /// A message that was opened.
 #[derive(Debug, Clone)]
@@ -28,93 +29,91 @@ pub(crate) struct Unattributed {
 }
 
 /// Keeps one.
-pub(crate) async fn push(db: &mut SqliteConnection, message: &Unattributed) -> Result<(), VaultError> {
-    sql::query(
+pub(crate) fn push(db: &Connection, message: &Unattributed) -> Result<(), VaultError> {
+    db.run(
         "INSERT OR IGNORE INTO unattributed (room, account, device, home, epoch, received, content, body_hash)
          VALUES (?, ?, ?, ?, ?, ?, ?, ?)",
-    )
-    .bind(message.room.as_bytes().as_slice())
-    .bind(message.account.as_bytes().as_slice())
-    .bind(message.device.as_bytes().as_slice())
-    .bind(message.home.as_str())
-    .bind(int(message.epoch.0))
-    .bind(int(message.received.0))
-    .bind(&message.content)
-    .bind(message.body_hash.as_slice())
-    .execute(db)
-    .await?;
+        params![
+            message.room.as_bytes(),
+            message.account.as_bytes(),
+            message.device.as_bytes(),
+            message.home.as_str(),
+            int(message.epoch.0),
+            int(message.received.0),
+            &message.content,
+            message.body_hash.as_slice(),
+        ],
+    )?;
     Ok(())
 }
 
 /// How many wait in a room.
-pub(crate) async fn count(db: &mut SqliteConnection, room: &RoomId) -> Result<u64, VaultError> {
-    let count: i64 = sql::query_scalar("SELECT count(*) FROM unattributed WHERE room = ?")
-        .bind(room.as_bytes().as_slice())
-        .fetch_one(db)
-        .await?;
+pub(crate) fn count(db: &Connection, room: &RoomId) -> Result<u64, VaultError> {
+    let count: i64 =
+        db.one("SELECT count(*) FROM unattributed WHERE room = ?", params![room.as_bytes()], first)?;
     Ok(count.unsigned_abs())
 }
 
 /// Whether one with this sealed body waits.
-pub(crate) async fn has(db: &mut SqliteConnection, body_hash: &[u8; 32]) -> Result<bool, VaultError> {
-    Ok(sql::query_scalar("SELECT EXISTS (SELECT 1 FROM unattributed WHERE body_hash = ?)")
-        .bind(body_hash.as_slice())
-        .fetch_one(db)
-        .await?)
+pub(crate) fn has(db: &Connection, body_hash: &[u8; 32]) -> Result<bool, VaultError> {
+    db.one(
+        "SELECT EXISTS (SELECT 1 FROM unattributed WHERE body_hash = ?)",
+        params![body_hash.as_slice()],
+        first,
+    )
 }
 
 /// Takes out all of an account whose leaves name this relay.
-pub(crate) async fn take(
-    db: &mut SqliteConnection,
+pub(crate) fn take(
+    db: &Connection,
     account: &AccountId,
     home: &Domain,
 ) -> Result<Vec<Unattributed>, VaultError> {
-    let rows =
-        sql::query("SELECT * FROM unattributed WHERE account = ? AND home = ? AND NOT postponed ORDER BY id")
-            .bind(account.as_bytes().as_slice())
-            .bind(home.as_str())
-            .fetch_all(&mut *db)
-            .await?;
-    sql::query("DELETE FROM unattributed WHERE account = ? AND home = ? AND NOT postponed")
-        .bind(account.as_bytes().as_slice())
-        .bind(home.as_str())
-        .execute(db)
-        .await?;
-    rows.iter().map(read).collect()
+    let taken = db.all(
+        "SELECT * FROM unattributed WHERE account = ? AND home = ? AND NOT postponed ORDER BY id",
+        params![account.as_bytes(), home.as_str()],
+        read,
+    )?;
+    db.run(
+        "DELETE FROM unattributed WHERE account = ? AND home = ? AND NOT postponed",
+        params![account.as_bytes(), home.as_str()],
+    )?;
+    Ok(taken)
 }
 
 /// Keeps a message whose sender is confirmed.
-pub(crate) async fn postpone(db: &mut SqliteConnection, message: &Unattributed) -> Result<(), VaultError> {
-    push(db, message).await?;
-    let query = sql::query("UPDATE unattributed SET postponed = 1 WHERE body_hash = ?");
-    query.bind(message.body_hash.as_slice()).execute(db).await?;
+pub(crate) fn postpone(db: &Connection, message: &Unattributed) -> Result<(), VaultError> {
+    push(db, message)?;
+    db.run(
+        "UPDATE unattributed SET postponed = 1 WHERE body_hash = ?",
+        params![message.body_hash.as_slice()],
+    )?;
     Ok(())
 }
 
 /// Returns the rooms with postponed messages, each with the time at which the first one arrived.
-pub(crate) async fn oldest_postponed(db: &mut SqliteConnection) -> Result<Vec<(RoomId, Millis)>, VaultError> {
-    let rows =
-        sql::query("SELECT room, min(received) AS oldest FROM unattributed WHERE postponed GROUP BY room");
-    let read = |row| Ok((id(&row, "room", RoomId::from_slice)?, Millis(number(&row, "oldest")?)));
-    rows.fetch_all(db).await?.into_iter().map(read).collect()
+pub(crate) fn oldest_postponed(db: &Connection) -> Result<Vec<(RoomId, Millis)>, VaultError> {
+    let read = |row: &Row<'_>| Ok((id(row, "room", RoomId::from_slice)?, Millis(number(row, "oldest")?)));
+    db.all("SELECT room, min(received) AS oldest FROM unattributed WHERE postponed GROUP BY room", &[], read)
 }
 
 /// Takes out the postponed messages of a room: all, or those that arrived before a time.
-pub(crate) async fn take_postponed(
-    db: &mut SqliteConnection,
+pub(crate) fn take_postponed(
+    db: &Connection,
     room: &RoomId,
     before: Option<Millis>,
 ) -> Result<Vec<Unattributed>, VaultError> {
     let (room, before) = (room.as_bytes().as_slice(), before.map_or(i64::MAX, |before| int(before.0)));
-    let rows =
-        sql::query("SELECT * FROM unattributed WHERE room = ? AND postponed AND received < ? ORDER BY id");
-    let rows = rows.bind(room).bind(before).fetch_all(&mut *db).await?;
-    let taken = sql::query("DELETE FROM unattributed WHERE room = ? AND postponed AND received < ?");
-    taken.bind(room).bind(before).execute(db).await?;
-    rows.iter().map(read).collect()
+    let taken = db.all(
+        "SELECT * FROM unattributed WHERE room = ? AND postponed AND received < ? ORDER BY id",
+        params![room, before],
+        read,
+    )?;
+    db.run("DELETE FROM unattributed WHERE room = ? AND postponed AND received < ?", params![room, before])?;
+    Ok(taken)
 }
 
-fn read(row: &SqliteRow) -> Result<Unattributed, VaultError> {
+fn read(row: &Row<'_>) -> Result<Unattributed, VaultError> {
     Ok(Unattributed {
         room: id(row, "room", RoomId::from_slice)?,
         account: id(row, "account", AccountId::from_slice)?,
@@ -122,7 +121,7 @@ fn read(row: &SqliteRow) -> Result<Unattributed, VaultError> {
         home: name(row, "home")?,
         epoch: Epoch(number(row, "epoch")?),
         received: Millis(number(row, "received")?),
-        content: row.try_get("content")?,
+        content: row.get("content")?,
         body_hash: id(row, "body_hash", |bytes| bytes.try_into().ok())?,
     })
 }

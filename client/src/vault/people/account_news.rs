@@ -4,11 +4,12 @@
 use posthouse_spec::cbor::Cbor as _;
 use posthouse_spec::content::Head;
 use posthouse_spec::{AccountId, Domain, RoomId};
+use rusqlite::{Connection, Row, params};
 
 use crate::error::VaultError;
 use crate::model::moving::ChatNotice;
 use crate::vault::db::columns::{cbor, id, json, json_column, number, optional_name};
-use crate::vault::db::sql::{self, SqliteConnection, SqliteRow};
+use crate::vault::db::sql::{Sql as _, first};
 
 /// A change of an account.
 pub(crate) struct AccountNews {
@@ -19,69 +20,58 @@ pub(crate) struct AccountNews {
     pub(crate) stale: Option<Domain>,
 }
 
-pub(crate) async fn push(db: &mut SqliteConnection, news: &AccountNews) -> Result<(), VaultError> {
-    sql::query("INSERT INTO account_news (account, notice, stale) VALUES (?, ?, ?)")
-        .bind(news.account.as_bytes().as_slice())
-        .bind(json_column(&news.notice)?)
-        .bind(news.stale.as_ref().map(Domain::as_str))
-        .execute(db)
-        .await?;
+pub(crate) fn push(db: &Connection, news: &AccountNews) -> Result<(), VaultError> {
+    db.run(
+        "INSERT INTO account_news (account, notice, stale) VALUES (?, ?, ?)",
+        params![
+            news.account.as_bytes(),
+            json_column(&news.notice)?,
+            news.stale.as_ref().map(Domain::as_str),
+        ],
+    )?;
     Ok(())
 }
 
-pub(crate) async fn has_any(db: &mut SqliteConnection) -> Result<bool, VaultError> {
-    Ok(sql::query_scalar("SELECT EXISTS (SELECT 1 FROM account_news)").fetch_one(db).await?)
+pub(crate) fn has_any(db: &Connection) -> Result<bool, VaultError> {
+    db.one("SELECT EXISTS (SELECT 1 FROM account_news)", &[], first)
 }
 
 /// Removes and returns all changes.
-pub(crate) async fn take_all(db: &mut SqliteConnection) -> Result<Vec<AccountNews>, VaultError> {
-    let read = |row: &SqliteRow| {
+pub(crate) fn take_all(db: &Connection) -> Result<Vec<AccountNews>, VaultError> {
+    let read = |row: &Row<'_>| {
         Ok(AccountNews {
             account: id(row, "account", AccountId::from_slice)?,
             notice: json(row, "notice")?,
             stale: optional_name(row, "stale")?,
         })
     };
-    sql::query("DELETE FROM account_news RETURNING *").fetch_all(db).await?.iter().map(read).collect()
+    db.all("DELETE FROM account_news RETURNING *", &[], read)
 }
 
 /// Stores a warning, and shows it in the chats with an account if it is new.
-pub(crate) async fn warn(
-    db: &mut SqliteConnection,
-    account: AccountId,
-    warning: ChatNotice,
-) -> Result<(), VaultError> {
+pub(crate) fn warn(db: &Connection, account: AccountId, warning: ChatNotice) -> Result<(), VaultError> {
     if let ChatNotice::Forked { decided: true, .. } = warning {
         let undecided = json_column(&Some(ChatNotice::Forked { account, decided: false }))?;
-        sql::query("DELETE FROM warnings WHERE notice = ?").bind(undecided).execute(&mut *db).await?;
+        db.run("DELETE FROM warnings WHERE notice = ?", params![undecided])?;
     }
     let notice = Some(warning);
-    let added = sql::query("INSERT OR IGNORE INTO warnings VALUES (?)")
-        .bind(json_column(&notice)?)
-        .execute(&mut *db)
-        .await?;
-    if added.rows_affected() == 0 {
-        Ok(())
-    } else {
-        push(db, &AccountNews { account, notice, stale: None }).await
-    }
+    let added = db.run("INSERT OR IGNORE INTO warnings VALUES (?)", params![json_column(&notice)?])?;
+    if added == 0 { Ok(()) } else { push(db, &AccountNews { account, notice, stale: None }) }
 }
 
-pub(crate) async fn warnings(db: &mut SqliteConnection) -> Result<Vec<ChatNotice>, VaultError> {
-    let rows =
-        sql::query("SELECT notice FROM warnings WHERE notice ->> 'notice' <> 'not-in-use' ORDER BY rowid")
-            .fetch_all(db)
-            .await?;
-    rows.iter().filter_map(|row| json(row, "notice").transpose()).collect()
+pub(crate) fn warnings(db: &Connection) -> Result<Vec<ChatNotice>, VaultError> {
+    let notices = db.all(
+        "SELECT notice FROM warnings WHERE notice ->> 'notice' <> 'not-in-use' ORDER BY rowid",
+        &[],
+        |row| json(row, "notice"),
+    )?;
+    Ok(notices.into_iter().flatten().collect())
 }
 
 /// Checks whether an account has two chains, between which its recovery key has not decided.
-pub(crate) async fn is_forked(db: &mut SqliteConnection, account: AccountId) -> Result<bool, VaultError> {
+pub(crate) fn is_forked(db: &Connection, account: AccountId) -> Result<bool, VaultError> {
     let undecided = json_column(&Some(ChatNotice::Forked { account, decided: false }))?;
-    Ok(sql::query_scalar("SELECT EXISTS (SELECT 1 FROM warnings WHERE notice = ?)")
-        .bind(undecided)
-        .fetch_one(db)
-        .await?)
+    db.one("SELECT EXISTS (SELECT 1 FROM warnings WHERE notice = ?)", params![undecided], first)
 }
 
 /// A head that a message named, and that the known chain of its author lacked.
@@ -95,48 +85,42 @@ pub(crate) struct UnknownHead {
     pub(crate) withheld: bool,
 }
 
-pub(crate) async fn unknown_head(
-    db: &mut SqliteConnection,
-    account: &AccountId,
-) -> Result<Option<UnknownHead>, VaultError> {
-    let row = sql::query("SELECT * FROM unknown_heads WHERE account = ?").bind(account.as_bytes().as_slice());
-    let Some(row) = row.fetch_optional(db).await? else { return Ok(None) };
-    Ok(Some(UnknownHead {
-        head: cbor(&row, "head")?,
-        room: id(&row, "room", RoomId::from_slice)?,
-        asked: number(&row, "asked")? == 1,
-        withheld: number(&row, "withheld")? == 1,
-    }))
+pub(crate) fn unknown_head(db: &Connection, account: &AccountId) -> Result<Option<UnknownHead>, VaultError> {
+    let read = |row: &Row<'_>| {
+        Ok(UnknownHead {
+            head: cbor(row, "head")?,
+            room: id(row, "room", RoomId::from_slice)?,
+            asked: number(row, "asked")? == 1,
+            withheld: number(row, "withheld")? == 1,
+        })
+    };
+    db.optional("SELECT * FROM unknown_heads WHERE account = ?", params![account.as_bytes()], read)
 }
 
-pub(crate) async fn put_unknown_head(
-    db: &mut SqliteConnection,
+pub(crate) fn put_unknown_head(
+    db: &Connection,
     account: &AccountId,
     unknown: &UnknownHead,
 ) -> Result<(), VaultError> {
-    sql::query("INSERT OR REPLACE INTO unknown_heads VALUES (?, ?, ?, ?, ?)")
-        .bind(account.as_bytes().as_slice())
-        .bind(unknown.head.to_cbor())
-        .bind(unknown.room.as_bytes().as_slice())
-        .bind(unknown.asked)
-        .bind(unknown.withheld)
-        .execute(db)
-        .await?;
+    db.run(
+        "INSERT OR REPLACE INTO unknown_heads VALUES (?, ?, ?, ?, ?)",
+        params![
+            account.as_bytes(),
+            unknown.head.to_cbor(),
+            unknown.room.as_bytes(),
+            unknown.asked,
+            unknown.withheld,
+        ],
+    )?;
     Ok(())
 }
 
 /// Records that a chain of an account has come through a room.
-pub(crate) async fn set_hearsay(db: &mut SqliteConnection, account: &AccountId) -> Result<(), VaultError> {
-    sql::query("INSERT OR IGNORE INTO hearsay VALUES (?)")
-        .bind(account.as_bytes().as_slice())
-        .execute(db)
-        .await?;
+pub(crate) fn set_hearsay(db: &Connection, account: &AccountId) -> Result<(), VaultError> {
+    db.run("INSERT OR IGNORE INTO hearsay VALUES (?)", params![account.as_bytes()])?;
     Ok(())
 }
 
-pub(crate) async fn is_hearsay(db: &mut SqliteConnection, account: &AccountId) -> Result<bool, VaultError> {
-    Ok(sql::query_scalar("SELECT EXISTS (SELECT 1 FROM hearsay WHERE account = ?)")
-        .bind(account.as_bytes().as_slice())
-        .fetch_one(db)
-        .await?)
+pub(crate) fn is_hearsay(db: &Connection, account: &AccountId) -> Result<bool, VaultError> {
+    db.one("SELECT EXISTS (SELECT 1 FROM hearsay WHERE account = ?)", params![account.as_bytes()], first)
 }

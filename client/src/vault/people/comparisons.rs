@@ -2,11 +2,12 @@
 //! one that the own relay reports.
 
 use posthouse_spec::{Domain, Millis};
+use rusqlite::{Connection, params};
 use strum::{EnumString, IntoStaticStr};
 
 use crate::error::VaultError;
 use crate::vault::db::columns::{enum_by_name, int, name, number, optional_number};
-use crate::vault::db::sql::{self, SqliteConnection};
+use crate::vault::db::sql::Sql as _;
 
 /// Maximum number of domains that are checked at a time.
 const MAX_DUE: u32 = 64;
@@ -45,83 +46,57 @@ pub(crate) struct Comparison {
 }
 
 /// Returns the last comparison of a domain.
-pub(crate) async fn find(
-    db: &mut SqliteConnection,
-    domain: &Domain,
-) -> Result<Option<Comparison>, VaultError> {
-    let row = sql::query("SELECT * FROM comparisons WHERE domain = ?")
-        .bind(domain.as_str())
-        .fetch_optional(db)
-        .await?;
-    row.map(|row| {
+pub(crate) fn find(db: &Connection, domain: &Domain) -> Result<Option<Comparison>, VaultError> {
+    db.optional("SELECT * FROM comparisons WHERE domain = ?", params![domain.as_str()], |row| {
         Ok(Comparison {
-            outcome: enum_by_name(&row, "outcome", Outcome::from_name)?,
-            failures: number(&row, "failures")?,
-            due: Millis(number(&row, "due")?),
+            outcome: enum_by_name(row, "outcome", Outcome::from_name)?,
+            failures: number(row, "failures")?,
+            due: Millis(number(row, "due")?),
         })
     })
-    .transpose()
 }
 
 /// Stores the comparison of a domain.
-pub(crate) async fn put(
-    db: &mut SqliteConnection,
-    domain: &Domain,
-    comparison: &Comparison,
-) -> Result<(), VaultError> {
-    sql::query(
+pub(crate) fn put(db: &Connection, domain: &Domain, comparison: &Comparison) -> Result<(), VaultError> {
+    db.run(
         "INSERT INTO comparisons (domain, outcome, failures, due) VALUES (?, ?, ?, ?)
          ON CONFLICT (domain) DO UPDATE SET outcome = excluded.outcome, failures = excluded.failures, due = excluded.due",
-    )
-    .bind(domain.as_str())
-    .bind(comparison.outcome.name())
-    .bind(int(comparison.failures))
-    .bind(int(comparison.due.0))
-    .execute(db)
-    .await?;
+        params![domain.as_str(), comparison.outcome.name(), int(comparison.failures), int(comparison.due.0)],
+    )?;
     Ok(())
 }
 
 /// Returns domains to check now: those of contacts, and those that contradicted the own relay.
-pub(crate) async fn due(db: &mut SqliteConnection, now: Millis) -> Result<Vec<Domain>, VaultError> {
-    let rows = sql::query(
+pub(crate) fn due(db: &Connection, now: Millis) -> Result<Vec<Domain>, VaultError> {
+    db.all(
         "SELECT d.domain AS domain
          FROM (SELECT substr(alias, instr(alias, '@') + 1) AS domain FROM contacts WHERE consent = 1 AND alias IS NOT NULL
              UNION SELECT domain FROM comparisons WHERE outcome = 'different') d
          LEFT JOIN comparisons x ON x.domain = d.domain
          WHERE x.domain IS NULL OR (x.outcome <> 'same' AND x.due <= ?) LIMIT +?",
+        params![int(now.0), MAX_DUE],
+        |row| name(row, "domain"),
     )
-    .bind(int(now.0))
-    .bind(MAX_DUE)
-    .fetch_all(db)
-    .await?;
-    rows.iter().map(|row| name(row, "domain")).collect()
 }
 
 /// Returns the time of the next check that was not due yet at `began`.
-pub(crate) async fn next_due(db: &mut SqliteConnection, began: Millis) -> Result<Option<Millis>, VaultError> {
-    let row = sql::query("SELECT min(due) AS due FROM comparisons WHERE outcome <> 'same' AND due > ?")
-        .bind(int(began.0))
-        .fetch_one(db)
-        .await?;
-    Ok(optional_number(&row, "due")?.map(Millis))
+pub(crate) fn next_due(db: &Connection, began: Millis) -> Result<Option<Millis>, VaultError> {
+    db.one(
+        "SELECT min(due) AS due FROM comparisons WHERE outcome <> 'same' AND due > ?",
+        params![int(began.0)],
+        |row| Ok(optional_number(row, "due")?.map(Millis)),
+    )
 }
 
 /// Returns the domains that contradict the own relay.
-pub(crate) async fn different(db: &mut SqliteConnection) -> Result<Vec<Domain>, VaultError> {
-    let rows = sql::query("SELECT domain FROM comparisons WHERE outcome = 'different' ORDER BY domain")
-        .fetch_all(db)
-        .await?;
-    rows.iter().map(|row| name(row, "domain")).collect()
+pub(crate) fn different(db: &Connection) -> Result<Vec<Domain>, VaultError> {
+    db.all("SELECT domain FROM comparisons WHERE outcome = 'different' ORDER BY domain", &[], |row| {
+        name(row, "domain")
+    })
 }
 
 /// Sets or removes the reason why messages to users of a domain wait.
-pub(crate) async fn explain(
-    db: &mut SqliteConnection,
-    domain: &Domain,
-    reason: &str,
-    waits: bool,
-) -> Result<(), VaultError> {
+pub(crate) fn explain(db: &Connection, domain: &Domain, reason: &str, waits: bool) -> Result<(), VaultError> {
     let sql = if waits {
         "UPDATE messages SET reason = ?1 WHERE state = 'queued' AND local IN (SELECT local FROM intents)
              AND to_alias IN (SELECT alias FROM doubted WHERE domain = ?2)"
@@ -129,6 +104,6 @@ pub(crate) async fn explain(
         "UPDATE messages SET reason = NULL WHERE reason = ?1 AND state = 'queued'
              AND to_alias NOT IN (SELECT alias FROM doubted WHERE domain = ?2)"
     };
-    sql::query(sql).bind(reason).bind(domain.as_str()).execute(db).await?;
+    db.run(sql, params![reason, domain.as_str()])?;
     Ok(())
 }

@@ -2,37 +2,29 @@
 
 use posthouse_spec::contact_link::ContactLink;
 use posthouse_spec::{AccountId, Alias, Millis};
+use rusqlite::Connection;
 
 use super::contacts;
 use crate::error::VaultError;
 use crate::vault::account::records;
-use crate::vault::db::sql::SqliteConnection;
 
 /// Why a relay's record is refused if it [`contradicts`] a link.
 pub(crate) const OTHER_ACCOUNT: &str = "it is another account than the contact link names, so a relay lies or the link is wrong. \
     Ask the person for their link by another channel";
 
 /// Stores a link, in place of an earlier one for its alias.
-pub(crate) async fn put(
-    db: &mut SqliteConnection,
-    link: &ContactLink,
-    now: Millis,
-) -> Result<(), VaultError> {
-    records::set(db, &name(&link.alias), Some(value(&link.account)), now).await
+pub(crate) fn put(db: &Connection, link: &ContactLink, now: Millis) -> Result<(), VaultError> {
+    records::set(db, &name(&link.alias), Some(value(&link.account)), now)
 }
 
-pub(crate) async fn forget(db: &mut SqliteConnection, alias: &Alias, now: Millis) -> Result<(), VaultError> {
-    records::clear(db, &name(alias), now).await
+pub(crate) fn forget(db: &Connection, alias: &Alias, now: Millis) -> Result<(), VaultError> {
+    records::clear(db, &name(alias), now)
 }
 
 /// Returns whether a link names another account for an alias that is not pinned yet.
-pub(crate) async fn contradicts(
-    db: &mut SqliteConnection,
-    alias: &Alias,
-    account: &AccountId,
-) -> Result<bool, VaultError> {
-    let linked = records::find(&mut *db, &name(alias)).await?.and_then(|record| record.value);
-    Ok(linked.is_some_and(|linked| linked != value(account)) && contacts::named(db, alias).await?.is_none())
+pub(crate) fn contradicts(db: &Connection, alias: &Alias, account: &AccountId) -> Result<bool, VaultError> {
+    let linked = records::find(db, &name(alias))?.and_then(|record| record.value);
+    Ok(linked.is_some_and(|linked| linked != value(account)) && contacts::named(db, alias)?.is_none())
 }
 
 fn name(alias: &Alias) -> String {

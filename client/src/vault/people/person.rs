@@ -2,12 +2,13 @@
 //! how their identity was verified.
 
 use posthouse_spec::{AccountId, Alias};
+use rusqlite::{Connection, Row, params};
 
 use crate::error::VaultError;
 use crate::model::person::{ContactStatus, Person, Proof};
 use crate::model::shown_name::Names;
-use crate::vault::db::columns::{id, number, optional_name};
-use crate::vault::db::sql::{self, SqliteConnection, SqliteRow};
+use crate::vault::db::columns::{id, number, optional_name, optional_text};
+use crate::vault::db::sql::Sql as _;
 
 macro_rules! select {
     ($rest:literal) => {
@@ -26,24 +27,24 @@ macro_rules! select {
     };
 }
 
-fn read(row: &SqliteRow) -> Result<Person, VaultError> {
+fn read(row: &Row<'_>) -> Result<Person, VaultError> {
     let standing = match (number(row, "blocked")?, number(row, "consent")?) {
         (1, _) => ContactStatus::Blocked,
         (_, 1) => ContactStatus::Contact,
         _ => ContactStatus::Known,
     };
-    let proof = match row.try_get::<Option<&str>, _>("proof")? {
+    let proof = match optional_text(row, "proof")? {
         Some("verified") => Proof::Verified,
         Some("same") => Proof::Compared,
         Some("different") => Proof::Contradicted,
         _ => Proof::NotCompared,
     };
     let (alias, account) = (optional_name(row, "alias")?, id(row, "account", AccountId::from_slice)?);
-    let (given, chosen) = (row.try_get("name")?, row.try_get("own_name")?);
+    let (given, chosen) = (optional_text(row, "name")?, optional_text(row, "own_name")?);
     Ok(Person {
         shown: Names {
             given,
-            listed: row.try_get("listed")?,
+            listed: optional_text(row, "listed")?,
             chosen,
             alias: alias.as_ref(),
             account: Some(&account),
@@ -53,60 +54,49 @@ fn read(row: &SqliteRow) -> Result<Person, VaultError> {
         account,
         standing,
         name: given.map(str::to_owned),
-        note: row.try_get("note")?,
+        note: row.get("note")?,
         own_name: chosen.map(str::to_owned),
-        status: row.try_get("status")?,
+        status: row.get("status")?,
         proof,
     })
 }
 
 /// Returns contacts, blocked accounts, and accounts with a name or a note.
-pub(crate) async fn list(db: &mut SqliteConnection) -> Result<Vec<Person>, VaultError> {
-    let rows = sql::query(select!(
-        "WHERE c.consent = 1 OR b.blocked = 1 OR n.value IS NOT NULL OR o.value IS NOT NULL
+pub(crate) fn list(db: &Connection) -> Result<Vec<Person>, VaultError> {
+    db.all(
+        select!(
+            "WHERE c.consent = 1 OR b.blocked = 1 OR n.value IS NOT NULL OR o.value IS NOT NULL
          ORDER BY coalesce(json_extract(n.value, '$'), c.alias) COLLATE NOCASE, c.account"
-    ))
-    .fetch_all(db)
-    .await?;
-    rows.iter().map(read).collect()
+        ),
+        &[],
+        read,
+    )
 }
 
 /// Returns the person with this alias, if [`list`] contains them.
-pub(crate) async fn listed(db: &mut SqliteConnection, alias: &Alias) -> Result<Option<Person>, VaultError> {
-    let row = sql::query(select!(
+pub(crate) fn listed(db: &Connection, alias: &Alias) -> Result<Option<Person>, VaultError> {
+    db.optional(
+        select!(
         "WHERE c.alias = ? AND (c.consent = 1 OR b.blocked = 1 OR n.value IS NOT NULL OR o.value IS NOT NULL)"
-    ))
-    .bind(alias.to_string())
-    .fetch_optional(db)
-    .await?;
-    row.as_ref().map(read).transpose()
+    ),
+        params![alias.to_string()],
+        read,
+    )
 }
 
 /// Returns one person.
-pub(crate) async fn find(
-    db: &mut SqliteConnection,
-    account: &AccountId,
-) -> Result<Option<Person>, VaultError> {
-    let row = sql::query(select!("WHERE c.account = ?"))
-        .bind(account.as_bytes().as_slice())
-        .fetch_optional(db)
-        .await?;
-    row.map(|row| read(&row)).transpose()
+pub(crate) fn find(db: &Connection, account: &AccountId) -> Result<Option<Person>, VaultError> {
+    db.optional(select!("WHERE c.account = ?"), params![account.as_bytes()], read)
 }
 
 /// Removes an account from the contacts. Its invitations that are not joined yet need an answer
 /// again.
-pub(crate) async fn forget(db: &mut SqliteConnection, account: &AccountId) -> Result<(), VaultError> {
-    sql::query(
+pub(crate) fn forget(db: &Connection, account: &AccountId) -> Result<(), VaultError> {
+    db.run(
         "UPDATE requests SET standing = 'asking', consented = 0 WHERE account = ?1 AND standing = 'accepted'
-             AND EXISTS (SELECT 1 FROM contacts WHERE account = ?1 AND consent = 1)",
-    )
-    .bind(account.as_bytes().as_slice())
-    .execute(&mut *db)
-    .await?;
-    sql::query("UPDATE contacts SET consent = 0 WHERE account = ?")
-        .bind(account.as_bytes().as_slice())
-        .execute(db)
-        .await?;
+         AND EXISTS (SELECT 1 FROM contacts WHERE account = ?1 AND consent = 1)",
+        params![account.as_bytes()],
+    )?;
+    db.run("UPDATE contacts SET consent = 0 WHERE account = ?", params![account.as_bytes()])?;
     Ok(())
 }

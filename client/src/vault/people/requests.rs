@@ -5,12 +5,13 @@ use posthouse_spec::cbor::Cbor as _;
 use posthouse_spec::client::delivery::WelcomeDelivery;
 use posthouse_spec::room::RoomKind;
 use posthouse_spec::{AccountId, Alias, Domain, Millis, RoomId};
+use rusqlite::{Connection, Row, params};
 use strum::{EnumString, IntoStaticStr};
 
 use crate::error::VaultError;
 use crate::model::person::Request;
 use crate::vault::db::columns::{cbor, code, enum_by_name, id, int, name, number, optional_id};
-use crate::vault::db::sql::{self, SqliteConnection, SqliteRow};
+use crate::vault::db::sql::{Sql as _, first};
 
 /// Answer to an invitation.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, EnumString, IntoStaticStr)]
@@ -73,7 +74,7 @@ impl RequestRow {
     }
 }
 
-fn read(row: &SqliteRow) -> Result<RequestRow, VaultError> {
+fn read(row: &Row<'_>) -> Result<RequestRow, VaultError> {
     Ok(RequestRow {
         room: id(row, "room", RoomId::from_slice)?,
         account: id(row, "account", AccountId::from_slice)?,
@@ -84,286 +85,240 @@ fn read(row: &SqliteRow) -> Result<RequestRow, VaultError> {
         answer: enum_by_name(row, "standing", Answer::from_name)?,
         verified: number(row, "verified")? == 1,
         dropped: number(row, "dropped")?,
-        reason: row.try_get("reason")?,
+        reason: row.get("reason")?,
     })
 }
 
 /// Stores an invitation, unless there is one for the same room.
-pub(crate) async fn insert(
-    db: &mut SqliteConnection,
+pub(crate) fn insert(
+    db: &Connection,
     request: &RequestRow,
     welcome: Option<&WelcomeDelivery>,
 ) -> Result<(), VaultError> {
-    sql::query(
+    db.run(
         "INSERT OR IGNORE INTO requests (room, account, alias, delivery, received, standing, kind) VALUES (?, ?, ?, ?, ?, ?, ?)",
-    )
-    .bind(request.room.as_bytes().as_slice())
-    .bind(request.account.as_bytes().as_slice())
-    .bind(request.alias.to_string())
-    .bind(welcome.map(|welcome| welcome.to_cbor()))
-    .bind(int(request.received.0))
-    .bind(request.answer.name())
-    .bind(int(request.kind.code()))
-    .execute(db)
-    .await?;
+        params![
+            request.room.as_bytes(),
+            request.account.as_bytes(),
+            request.alias.to_string(),
+            welcome.map(|welcome| welcome.to_cbor()),
+            int(request.received.0),
+            request.answer.name(),
+            int(request.kind.code()),
+        ],
+    )?;
     Ok(())
 }
 
 /// Returns the invitation to a room.
-pub(crate) async fn by_room(
-    db: &mut SqliteConnection,
-    room: &RoomId,
-) -> Result<Option<RequestRow>, VaultError> {
-    sql::query("SELECT * FROM requests WHERE room = ?")
-        .bind(room.as_bytes().as_slice())
-        .fetch_optional(db)
-        .await?
-        .map(|row| read(&row))
-        .transpose()
+pub(crate) fn by_room(db: &Connection, room: &RoomId) -> Result<Option<RequestRow>, VaultError> {
+    db.optional("SELECT * FROM requests WHERE room = ?", params![room.as_bytes()], read)
 }
 
 /// Returns the Welcome of an invitation.
-pub(crate) async fn welcome(
-    db: &mut SqliteConnection,
-    room: &RoomId,
-) -> Result<Option<WelcomeDelivery>, VaultError> {
-    let row = sql::query("SELECT delivery FROM requests WHERE room = ? AND delivery IS NOT NULL")
-        .bind(room.as_bytes().as_slice())
-        .fetch_optional(db)
-        .await?;
-    row.map(|row| cbor(&row, "delivery")).transpose()
+pub(crate) fn welcome(db: &Connection, room: &RoomId) -> Result<Option<WelcomeDelivery>, VaultError> {
+    db.optional(
+        "SELECT delivery FROM requests WHERE room = ? AND delivery IS NOT NULL",
+        params![room.as_bytes()],
+        |row| cbor(row, "delivery"),
+    )
 }
 
 /// Returns all invitations that were not refused, oldest first, except those to successors.
-pub(crate) async fn open(db: &mut SqliteConnection) -> Result<Vec<RequestRow>, VaultError> {
-    let rows = sql::query(
+pub(crate) fn open(db: &Connection) -> Result<Vec<RequestRow>, VaultError> {
+    db.all(
         "SELECT * FROM requests WHERE standing <> 'blocked' AND continues IS NULL ORDER BY received, room",
+        &[],
+        read,
     )
-    .fetch_all(db)
-    .await?;
-    rows.iter().map(read).collect()
 }
 
 /// Checks whether a verified invitation of an account to a direct room was accepted, but is not
 /// joined yet. Unverified ones do not count, because others may have sent them in its name.
-pub(crate) async fn is_joining(db: &mut SqliteConnection, account: &AccountId) -> Result<bool, VaultError> {
-    Ok(sql::query_scalar(
+pub(crate) fn is_joining(db: &Connection, account: &AccountId) -> Result<bool, VaultError> {
+    db.one(
         "SELECT EXISTS (SELECT 1 FROM requests
-             WHERE account = ? AND standing = 'accepted' AND verified = 1 AND kind = 1)",
+         WHERE account = ? AND standing = 'accepted' AND verified = 1 AND kind = 1)",
+        params![account.as_bytes()],
+        first,
     )
-    .bind(account.as_bytes().as_slice())
-    .fetch_one(db)
-    .await?)
 }
 
 /// Sets the answer to all open invitations of an account.
-pub(crate) async fn answer(
-    db: &mut SqliteConnection,
-    account: &AccountId,
-    answer: Answer,
-) -> Result<(), VaultError> {
-    sql::query("UPDATE requests SET standing = ? WHERE account = ? AND standing <> 'blocked'")
-        .bind(answer.name())
-        .bind(account.as_bytes().as_slice())
-        .execute(db)
-        .await?;
+pub(crate) fn answer(db: &Connection, account: &AccountId, answer: Answer) -> Result<(), VaultError> {
+    db.run(
+        "UPDATE requests SET standing = ? WHERE account = ? AND standing <> 'blocked'",
+        params![answer.name(), account.as_bytes()],
+    )?;
     Ok(())
 }
 
 /// Records that the user has accepted an invitation, and with it the inviter.
-pub(crate) async fn set_consented(db: &mut SqliteConnection, room: &RoomId) -> Result<(), VaultError> {
-    sql::query("UPDATE requests SET consented = 1, reason = NULL WHERE room = ?")
-        .bind(room.as_bytes().as_slice())
-        .execute(db)
-        .await?;
+pub(crate) fn set_consented(db: &Connection, room: &RoomId) -> Result<(), VaultError> {
+    db.run("UPDATE requests SET consented = 1, reason = NULL WHERE room = ?", params![room.as_bytes()])?;
     Ok(())
 }
 
 /// Checks whether the user has accepted an invitation, and has not refused it since. Others are
 /// accepted without a question.
-pub(crate) async fn is_consented(db: &mut SqliteConnection, room: &RoomId) -> Result<bool, VaultError> {
-    Ok(sql::query_scalar(
+pub(crate) fn is_consented(db: &Connection, room: &RoomId) -> Result<bool, VaultError> {
+    db.one(
         "SELECT EXISTS (SELECT 1 FROM requests WHERE room = ? AND consented = 1 AND standing = 'accepted')",
+        params![room.as_bytes()],
+        first,
     )
-    .bind(room.as_bytes().as_slice())
-    .fetch_one(db)
-    .await?)
 }
 
 /// Records that the inviter's alias is verified.
-pub(crate) async fn set_verified(db: &mut SqliteConnection, room: &RoomId) -> Result<(), VaultError> {
-    sql::query("UPDATE requests SET verified = 1, reason = NULL WHERE room = ?")
-        .bind(room.as_bytes().as_slice())
-        .execute(db)
-        .await?;
+pub(crate) fn set_verified(db: &Connection, room: &RoomId) -> Result<(), VaultError> {
+    db.run("UPDATE requests SET verified = 1, reason = NULL WHERE room = ?", params![room.as_bytes()])?;
     Ok(())
 }
 
 /// Counts one more second of attempts to judge the invitation to a successor.
-pub(crate) async fn add_second_tried(db: &mut SqliteConnection, room: &RoomId) -> Result<(), VaultError> {
-    let query = sql::query("UPDATE requests SET seconds_tried = seconds_tried + 1 WHERE room = ?");
-    query.bind(room.as_bytes().as_slice()).execute(db).await?;
+pub(crate) fn add_second_tried(db: &Connection, room: &RoomId) -> Result<(), VaultError> {
+    db.run("UPDATE requests SET seconds_tried = seconds_tried + 1 WHERE room = ?", params![room.as_bytes()])?;
     Ok(())
 }
 
-pub(crate) async fn seconds_tried(db: &mut SqliteConnection, room: &RoomId) -> Result<u64, VaultError> {
-    let query = sql::query_scalar("SELECT seconds_tried FROM requests WHERE room = ?");
-    let seconds: Option<i64> = query.bind(room.as_bytes().as_slice()).fetch_optional(db).await?;
+pub(crate) fn seconds_tried(db: &Connection, room: &RoomId) -> Result<u64, VaultError> {
+    let seconds: Option<i64> =
+        db.optional("SELECT seconds_tried FROM requests WHERE room = ?", params![room.as_bytes()], first)?;
     Ok(seconds.map_or(0, i64::unsigned_abs))
 }
 
 /// Stores the reason why an invitation could not be verified or joined yet.
-pub(crate) async fn set_reason(
-    db: &mut SqliteConnection,
-    room: &RoomId,
-    reason: &str,
-) -> Result<(), VaultError> {
-    sql::query("UPDATE requests SET reason = ? WHERE room = ?")
-        .bind(reason)
-        .bind(room.as_bytes().as_slice())
-        .execute(db)
-        .await?;
+pub(crate) fn set_reason(db: &Connection, room: &RoomId, reason: &str) -> Result<(), VaultError> {
+    db.run("UPDATE requests SET reason = ? WHERE room = ?", params![reason, room.as_bytes()])?;
     Ok(())
 }
 
 /// Records that the relay may have lost the rooms of all waiting invitations.
-pub(crate) async fn set_restored(db: &mut SqliteConnection) -> Result<(), VaultError> {
-    sql::query("UPDATE requests SET restored = 1").execute(db).await?;
+pub(crate) fn set_restored(db: &Connection) -> Result<(), VaultError> {
+    db.run("UPDATE requests SET restored = 1", &[])?;
     Ok(())
 }
 
-pub(crate) async fn is_from_before_restore(
-    db: &mut SqliteConnection,
-    room: &RoomId,
-) -> Result<bool, VaultError> {
-    let query = sql::query_scalar("SELECT EXISTS (SELECT 1 FROM requests WHERE room = ? AND restored)");
-    Ok(query.bind(room.as_bytes().as_slice()).fetch_one(db).await?)
+pub(crate) fn is_from_before_restore(db: &Connection, room: &RoomId) -> Result<bool, VaultError> {
+    db.one(
+        "SELECT EXISTS (SELECT 1 FROM requests WHERE room = ? AND restored)",
+        params![room.as_bytes()],
+        first,
+    )
 }
 
 /// Counts an item that was dropped.
-pub(crate) async fn count_dropped(db: &mut SqliteConnection, room: &RoomId) -> Result<(), VaultError> {
-    sql::query("UPDATE requests SET dropped = dropped + 1 WHERE room = ?")
-        .bind(room.as_bytes().as_slice())
-        .execute(db)
-        .await?;
+pub(crate) fn count_dropped(db: &Connection, room: &RoomId) -> Result<(), VaultError> {
+    db.run("UPDATE requests SET dropped = dropped + 1 WHERE room = ?", params![room.as_bytes()])?;
     Ok(())
 }
 
 /// Deletes an invitation that was joined or is invalid.
-pub(crate) async fn remove(db: &mut SqliteConnection, room: &RoomId) -> Result<(), VaultError> {
-    sql::query("DELETE FROM requests WHERE room = ?").bind(room.as_bytes().as_slice()).execute(db).await?;
+pub(crate) fn remove(db: &Connection, room: &RoomId) -> Result<(), VaultError> {
+    db.run("DELETE FROM requests WHERE room = ?", params![room.as_bytes()])?;
     Ok(())
 }
 
 /// Refuses an invitation. It is kept, and can be opened again.
-pub(crate) async fn reject(db: &mut SqliteConnection, room: &RoomId) -> Result<(), VaultError> {
-    sql::query("UPDATE requests SET standing = 'blocked', reason = NULL WHERE room = ?")
-        .bind(room.as_bytes().as_slice())
-        .execute(db)
-        .await?;
+pub(crate) fn reject(db: &Connection, room: &RoomId) -> Result<(), VaultError> {
+    db.run(
+        "UPDATE requests SET standing = 'blocked', reason = NULL WHERE room = ?",
+        params![room.as_bytes()],
+    )?;
     Ok(())
 }
 
 /// Returns all refused invitations that can be opened again, oldest first, except those to successors.
-pub(crate) async fn rejected(db: &mut SqliteConnection) -> Result<Vec<RequestRow>, VaultError> {
-    let rows = sql::query(
+pub(crate) fn rejected(db: &Connection) -> Result<Vec<RequestRow>, VaultError> {
+    db.all(
         "SELECT * FROM requests WHERE standing = 'blocked' AND delivery IS NOT NULL AND continues IS NULL
          ORDER BY received, room",
+        &[],
+        read,
     )
-    .fetch_all(db)
-    .await?;
-    rows.iter().map(read).collect()
 }
 
 /// Opens the invitations of an unblocked account again, except those that were refused
 /// individually.
-pub(crate) async fn reopen(db: &mut SqliteConnection, account: &AccountId) -> Result<(), VaultError> {
-    sql::query(
+pub(crate) fn reopen(db: &Connection, account: &AccountId) -> Result<(), VaultError> {
+    db.run(
         "UPDATE requests SET standing = iif(continues IS NULL, 'asking', 'accepted')
          WHERE account = ? AND standing = 'blocked' AND delivery IS NOT NULL
              AND NOT EXISTS (SELECT 1 FROM records WHERE name = 'refused/' || lower(hex(room)) AND value IS NOT NULL)",
-    )
-    .bind(account.as_bytes().as_slice())
-    .execute(db)
-    .await?;
+        params![account.as_bytes()],
+    )?;
     Ok(())
 }
 
 /// Refuses an invitation for good. Only the record that the room is unwanted is kept.
-pub(crate) async fn block(db: &mut SqliteConnection, room: &RoomId) -> Result<(), VaultError> {
-    sql::query("UPDATE requests SET standing = 'blocked', delivery = NULL, reason = NULL WHERE room = ?")
-        .bind(room.as_bytes().as_slice())
-        .execute(db)
-        .await?;
+pub(crate) fn block(db: &Connection, room: &RoomId) -> Result<(), VaultError> {
+    db.run(
+        "UPDATE requests SET standing = 'blocked', delivery = NULL, reason = NULL WHERE room = ?",
+        params![room.as_bytes()],
+    )?;
     Ok(())
 }
 
 /// Returns the open invitations to successors, oldest first.
-pub(crate) async fn to_successors(db: &mut SqliteConnection) -> Result<Vec<RequestRow>, VaultError> {
-    let rows = sql::query(
+pub(crate) fn to_successors(db: &Connection) -> Result<Vec<RequestRow>, VaultError> {
+    db.all(
         "SELECT * FROM requests WHERE standing <> 'blocked' AND continues IS NOT NULL ORDER BY received",
-    );
-    rows.fetch_all(db).await?.iter().map(read).collect()
+        &[],
+        read,
+    )
 }
 
 /// Stores which room an invitation continues, if any, and its answer.
-pub(crate) async fn set_continues(
-    db: &mut SqliteConnection,
+pub(crate) fn set_continues(
+    db: &Connection,
     room: &RoomId,
     previous: Option<&RoomId>,
     answer: Answer,
 ) -> Result<(), VaultError> {
-    sql::query("UPDATE requests SET continues = ?, standing = ? WHERE room = ?")
-        .bind(previous.map(|room| room.as_bytes().as_slice()))
-        .bind(answer.name())
-        .bind(room.as_bytes().as_slice())
-        .execute(db)
-        .await?;
+    db.run(
+        "UPDATE requests SET continues = ?, standing = ? WHERE room = ?",
+        params![previous.map(|room| room.as_bytes().as_slice()), answer.name(), room.as_bytes()],
+    )?;
     Ok(())
 }
 
 /// Records that the user is asked about a successor at this hub. Returns `false` if that is no news.
-pub(crate) async fn set_offered(
-    db: &mut SqliteConnection,
-    room: &RoomId,
-    hub: &Domain,
-) -> Result<bool, VaultError> {
-    let done = sql::query("UPDATE requests SET offered = ? WHERE room = ? AND offered IS NULL")
-        .bind(hub.as_str())
-        .bind(room.as_bytes().as_slice());
-    Ok(done.execute(db).await?.rows_affected() > 0)
+pub(crate) fn set_offered(db: &Connection, room: &RoomId, hub: &Domain) -> Result<bool, VaultError> {
+    Ok(db.run(
+        "UPDATE requests SET offered = ? WHERE room = ? AND offered IS NULL",
+        params![hub.as_str(), room.as_bytes()],
+    )? > 0)
 }
 
 /// Stops asking the user about an invitation to a successor.
-pub(crate) async fn clear_offered(db: &mut SqliteConnection, room: &RoomId) -> Result<(), VaultError> {
-    let query = sql::query("UPDATE requests SET offered = NULL WHERE room = ? AND offered IS NOT NULL");
-    query.bind(room.as_bytes().as_slice()).execute(db).await?;
+pub(crate) fn clear_offered(db: &Connection, room: &RoomId) -> Result<(), VaultError> {
+    db.run(
+        "UPDATE requests SET offered = NULL WHERE room = ? AND offered IS NOT NULL",
+        params![room.as_bytes()],
+    )?;
     Ok(())
 }
 
 /// Returns the invitations to successors in a room's group that wait for the user's answer, each with its hub.
-pub(crate) async fn offers(
-    db: &mut SqliteConnection,
-    room: &RoomId,
-) -> Result<Vec<(RequestRow, Domain)>, VaultError> {
-    let rows = sql::query(
+pub(crate) fn offers(db: &Connection, room: &RoomId) -> Result<Vec<(RequestRow, Domain)>, VaultError> {
+    db.all(
         "SELECT q.* FROM requests q CROSS JOIN rooms r ON r.room = q.continues WHERE q.standing <> 'blocked' AND q.offered IS NOT NULL
-             AND r.conversation = (SELECT conversation FROM rooms WHERE room = ?)
-             AND q.consented = 0 ORDER BY q.room").bind(room.as_bytes().as_slice());
-    rows.fetch_all(db).await?.iter().map(|row| Ok((read(row)?, name(row, "offered")?))).collect()
+         AND r.conversation = (SELECT conversation FROM rooms WHERE room = ?)
+         AND q.consented = 0 ORDER BY q.room",
+        params![room.as_bytes()],
+        |row| Ok((read(row)?, name(row, "offered")?)),
+    )
 }
 
 /// Returns the invitations to successors in a room's group that the user has refused on any device.
-pub(crate) async fn declined(
-    db: &mut SqliteConnection,
-    room: &RoomId,
-) -> Result<Vec<RequestRow>, VaultError> {
-    let rows = sql::query(
+pub(crate) fn declined(db: &Connection, room: &RoomId) -> Result<Vec<RequestRow>, VaultError> {
+    db.all(
         "SELECT q.* FROM requests q CROSS JOIN rooms r ON r.room = q.continues
          WHERE q.standing = 'blocked' AND r.conversation = (SELECT conversation FROM rooms WHERE room = ?)
              AND (q.offered IS NOT NULL
                  OR EXISTS (SELECT 1 FROM records WHERE name = 'refused/' || lower(hex(q.room)) AND value IS NOT NULL))
          ORDER BY q.received",
-    );
-    rows.bind(room.as_bytes().as_slice()).fetch_all(db).await?.iter().map(read).collect()
+        params![room.as_bytes()],
+        read,
+    )
 }

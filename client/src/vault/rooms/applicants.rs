@@ -1,11 +1,12 @@
 //! Table of accounts that asked to join a room through an invite link of this account.
 
 use posthouse_spec::{AccountId, Alias, DeviceId, Millis, RoomId, SealKey};
+use rusqlite::{Connection, Row, params};
 use strum::{EnumString, IntoStaticStr};
 
 use crate::error::VaultError;
 use crate::vault::db::columns::{enum_by_name, id, int, name, number, optional_number};
-use crate::vault::db::sql::{self, SqliteConnection, SqliteRow};
+use crate::vault::db::sql::{Sql as _, first};
 
 /// State of an application.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, EnumString, IntoStaticStr)]
@@ -52,7 +53,7 @@ pub(crate) struct ApplicantRow {
     pub(crate) change: Option<u64>,
 }
 
-fn read(row: &SqliteRow) -> Result<ApplicantRow, VaultError> {
+fn read(row: &Row<'_>) -> Result<ApplicantRow, VaultError> {
     Ok(ApplicantRow {
         room: id(row, "room", RoomId::from_slice)?,
         account: id(row, "account", AccountId::from_slice)?,
@@ -68,69 +69,60 @@ fn read(row: &SqliteRow) -> Result<ApplicantRow, VaultError> {
 }
 
 /// Stores an application. It replaces an earlier one.
-pub(crate) async fn put(db: &mut SqliteConnection, applicant: &ApplicantRow) -> Result<(), VaultError> {
-    sql::query(
+pub(crate) fn put(db: &Connection, applicant: &ApplicantRow) -> Result<(), VaultError> {
+    db.run(
         "INSERT OR REPLACE INTO applicants (room, account, link, alias, device, reply, asked, received, state, change)
          VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
-    )
-    .bind(applicant.room.as_bytes().as_slice())
-    .bind(applicant.account.as_bytes().as_slice())
-    .bind(int(applicant.link))
-    .bind(applicant.alias.to_string())
-    .bind(applicant.device.as_bytes().as_slice())
-    .bind(applicant.reply.as_bytes().as_slice())
-    .bind(int(applicant.asked.0))
-    .bind(int(applicant.received.0))
-    .bind(applicant.standing.name())
-    .bind(applicant.change.map(int))
-    .execute(db)
-    .await?;
+        params![
+            applicant.room.as_bytes(),
+            applicant.account.as_bytes(),
+            int(applicant.link),
+            applicant.alias.to_string(),
+            applicant.device.as_bytes(),
+            applicant.reply.as_bytes(),
+            int(applicant.asked.0),
+            int(applicant.received.0),
+            applicant.standing.name(),
+            applicant.change.map(int),
+        ],
+    )?;
     Ok(())
 }
 
 /// Returns the application of an account for a room.
-pub(crate) async fn find(
-    db: &mut SqliteConnection,
+pub(crate) fn find(
+    db: &Connection,
     room: &RoomId,
     account: &AccountId,
 ) -> Result<Option<ApplicantRow>, VaultError> {
-    sql::query("SELECT * FROM applicants WHERE room = ? AND account = ?")
-        .bind(room.as_bytes().as_slice())
-        .bind(account.as_bytes().as_slice())
-        .fetch_optional(db)
-        .await?
-        .map(|row| read(&row))
-        .transpose()
+    db.optional(
+        "SELECT * FROM applicants WHERE room = ? AND account = ?",
+        params![room.as_bytes(), account.as_bytes()],
+        read,
+    )
 }
 
 /// Returns all applications in a state, in the order in which they arrived.
-pub(crate) async fn in_state(
-    db: &mut SqliteConnection,
-    standing: ApplicantState,
-) -> Result<Vec<ApplicantRow>, VaultError> {
-    let rows = sql::query("SELECT * FROM applicants WHERE state = ? ORDER BY received, account")
-        .bind(standing.name())
-        .fetch_all(db)
-        .await?;
-    rows.iter().map(read).collect()
+pub(crate) fn in_state(db: &Connection, standing: ApplicantState) -> Result<Vec<ApplicantRow>, VaultError> {
+    db.all(
+        "SELECT * FROM applicants WHERE state = ? ORDER BY received, account",
+        params![standing.name()],
+        read,
+    )
 }
 
 /// Counts all accounts that have ever applied for a room.
-pub(crate) async fn count(db: &mut SqliteConnection, room: &RoomId) -> Result<u64, VaultError> {
-    let count: i64 = sql::query_scalar("SELECT count(*) FROM applicants WHERE room = ?")
-        .bind(room.as_bytes().as_slice())
-        .fetch_one(db)
-        .await?;
+pub(crate) fn count(db: &Connection, room: &RoomId) -> Result<u64, VaultError> {
+    let count: i64 =
+        db.one("SELECT count(*) FROM applicants WHERE room = ?", params![room.as_bytes()], first)?;
     Ok(count.unsigned_abs())
 }
 
 /// Moves the applications for a room to the one that replaces it.
-pub(crate) async fn move_all(
-    db: &mut SqliteConnection,
-    from: &RoomId,
-    to: &RoomId,
-) -> Result<(), VaultError> {
-    let query = sql::query("UPDATE OR REPLACE applicants SET room = ? WHERE room = ?");
-    query.bind(to.as_bytes().as_slice()).bind(from.as_bytes().as_slice()).execute(db).await?;
+pub(crate) fn move_all(db: &Connection, from: &RoomId, to: &RoomId) -> Result<(), VaultError> {
+    db.run(
+        "UPDATE OR REPLACE applicants SET room = ? WHERE room = ?",
+        params![to.as_bytes(), from.as_bytes()],
+    )?;
     Ok(())
 }

@@ -1,10 +1,11 @@
 //! Queue of cards to be sent through the relay.
 
 use posthouse_spec::{AccountId, Domain};
+use rusqlite::{Connection, params};
 
 use crate::error::VaultError;
 use crate::vault::db::columns::{id, int, name, number};
-use crate::vault::db::sql::{self, SqliteConnection};
+use crate::vault::db::sql::Sql as _;
 
 /// An encrypted card.
 pub(crate) struct CardRow {
@@ -18,38 +19,33 @@ pub(crate) struct CardRow {
 }
 
 /// Adds a card to the queue.
-pub(crate) async fn push(
-    db: &mut SqliteConnection,
+pub(crate) fn push(
+    db: &Connection,
     account: &AccountId,
     home: &Domain,
     sealed: &[u8],
 ) -> Result<(), VaultError> {
-    sql::query("INSERT INTO cards (account, home, sealed) VALUES (?, ?, ?)")
-        .bind(account.as_bytes().as_slice())
-        .bind(home.as_str())
-        .bind(sealed)
-        .execute(db)
-        .await?;
+    db.run(
+        "INSERT INTO cards (account, home, sealed) VALUES (?, ?, ?)",
+        params![account.as_bytes(), home.as_str(), sealed],
+    )?;
     Ok(())
 }
 
 /// Returns all cards in order.
-pub(crate) async fn all(db: &mut SqliteConnection) -> Result<Vec<CardRow>, VaultError> {
-    let rows = sql::query("SELECT * FROM cards ORDER BY id").fetch_all(db).await?;
-    rows.iter()
-        .map(|row| {
-            Ok(CardRow {
-                id: number(row, "id")?,
-                account: id(row, "account", AccountId::from_slice)?,
-                home: name(row, "home")?,
-                sealed: row.try_get("sealed")?,
-            })
+pub(crate) fn all(db: &Connection) -> Result<Vec<CardRow>, VaultError> {
+    db.all("SELECT * FROM cards ORDER BY id", &[], |row| {
+        Ok(CardRow {
+            id: number(row, "id")?,
+            account: id(row, "account", AccountId::from_slice)?,
+            home: name(row, "home")?,
+            sealed: row.get("sealed")?,
         })
-        .collect()
+    })
 }
 
 /// Removes a card that the relay has accepted, or will never accept.
-pub(crate) async fn remove(db: &mut SqliteConnection, card: u64) -> Result<(), VaultError> {
-    sql::query("DELETE FROM cards WHERE id = ?").bind(int(card)).execute(db).await?;
+pub(crate) fn remove(db: &Connection, card: u64) -> Result<(), VaultError> {
+    db.run("DELETE FROM cards WHERE id = ?", params![int(card)])?;
     Ok(())
 }

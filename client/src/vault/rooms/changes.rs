@@ -3,11 +3,14 @@
 use std::collections::BTreeSet;
 
 use posthouse_spec::{AccountId, Millis, RoomId};
+use rusqlite::{Connection, Row, params};
 
 use crate::error::VaultError;
 use crate::model::room_change::{ChangeState, ChangeStatus, RoomChange, Who};
-use crate::vault::db::columns::{enum_by_name, id, int, json_column, number, optional_id, optional_number};
-use crate::vault::db::sql::{self, SqliteConnection, SqliteRow};
+use crate::vault::db::columns::{
+    enum_by_name, id, int, json_column, number, optional_id, optional_number, text,
+};
+use crate::vault::db::sql::{Sql as _, first};
 
 /// Maximum number of finished changes that are listed for each room.
 const MAX_KEPT: u64 = 100;
@@ -59,8 +62,8 @@ macro_rules! select {
     };
 }
 
-fn read(row: &SqliteRow) -> Result<ChangeRow, VaultError> {
-    let change = serde_json::from_str(row.try_get("change")?)
+fn read(row: &Row<'_>) -> Result<ChangeRow, VaultError> {
+    let change = serde_json::from_str(text(row, "change")?)
         .map_err(|error| VaultError::Content(format!("a change of a room: {error}")))?;
     Ok(ChangeRow {
         id: number(row, "id")?,
@@ -71,7 +74,7 @@ fn read(row: &SqliteRow) -> Result<ChangeRow, VaultError> {
         change,
         account: optional_id(row, "account", AccountId::from_slice)?,
         state: enum_by_name(row, "state", ChangeState::from_name)?,
-        reason: row.try_get("reason")?,
+        reason: row.get("reason")?,
         alone: number(row, "alone")? == 1,
         created: Millis(number(row, "created")?),
         not_before: optional_number(row, "not_before")?.map(Millis),
@@ -81,182 +84,129 @@ fn read(row: &SqliteRow) -> Result<ChangeRow, VaultError> {
 }
 
 /// Stores a change, and returns its id.
-pub(crate) async fn insert(
-    db: &mut SqliteConnection,
+pub(crate) fn insert(
+    db: &Connection,
     room: &RoomId,
     change: &RoomChange,
     account: Option<&AccountId>,
     now: Millis,
 ) -> Result<u64, VaultError> {
-    let row = sql::query(
+    db.one(
         "INSERT INTO changes (room, change, account, state, created) VALUES (?, ?, ?, 'waiting', ?) RETURNING id",
+        params![
+            room.as_bytes(),
+            json_column(&Some(change))?,
+            account.map(|account| account.as_bytes().as_slice()),
+            int(now.0),
+        ],
+        |row| number(row, "id"),
     )
-    .bind(room.as_bytes().as_slice())
-    .bind(json_column(&Some(change))?)
-    .bind(account.map(|account| account.as_bytes().as_slice()))
-    .bind(int(now.0))
-    .fetch_one(db)
-    .await?;
-    number(&row, "id")
 }
 
-pub(crate) async fn by_id(db: &mut SqliteConnection, change: u64) -> Result<Option<ChangeRow>, VaultError> {
-    sql::query(select!("id = ?"))
-        .bind(int(change))
-        .fetch_optional(db)
-        .await?
-        .map(|row| read(&row))
-        .transpose()
+pub(crate) fn by_id(db: &Connection, change: u64) -> Result<Option<ChangeRow>, VaultError> {
+    db.optional(select!("id = ?"), params![int(change)], read)
 }
 
 /// Returns all listed changes of a room, oldest first.
-pub(crate) async fn of_room(db: &mut SqliteConnection, room: &RoomId) -> Result<Vec<ChangeRow>, VaultError> {
-    let rows =
-        sql::query(select!("room = ? ORDER BY id")).bind(room.as_bytes().as_slice()).fetch_all(db).await?;
-    rows.iter().map(read).collect()
+pub(crate) fn of_room(db: &Connection, room: &RoomId) -> Result<Vec<ChangeRow>, VaultError> {
+    db.all(select!("room = ? ORDER BY id"), params![room.as_bytes()], read)
 }
 
 /// Returns the changes of a room in a state, oldest first.
-pub(crate) async fn in_state(
-    db: &mut SqliteConnection,
+pub(crate) fn in_state(
+    db: &Connection,
     room: &RoomId,
     state: ChangeState,
 ) -> Result<Vec<ChangeRow>, VaultError> {
-    let rows = sql::query(select!("room = ? AND state = ? ORDER BY id"))
-        .bind(room.as_bytes().as_slice())
-        .bind(state.name())
-        .fetch_all(db)
-        .await?;
-    rows.iter().map(read).collect()
+    db.all(select!("room = ? AND state = ? ORDER BY id"), params![room.as_bytes(), state.name()], read)
 }
 
 /// Marks a change as a person's decision. Whatever the clock says, it is later than all decisions that this device knows or has queued.
-pub(crate) async fn set_decided(db: &mut SqliteConnection, change: u64) -> Result<(), VaultError> {
+pub(crate) fn set_decided(db: &Connection, change: u64) -> Result<(), VaultError> {
     let statement = "WITH queued AS (SELECT * FROM changes WHERE id < ?1 AND not_before IS NOT NULL AND state IN ('waiting', 'deciding'))
         UPDATE changes AS c SET created = max(created, coalesce((SELECT max(created) + 1 FROM queued WHERE room = c.room), 0)),
             not_before = 1 + max(coalesce((SELECT max(not_before) FROM queued WHERE room = c.room), 0),
                 coalesce((SELECT max(time) FROM memberships WHERE chat = (SELECT coalesce(r.chat, r.room) FROM rooms r WHERE r.room = c.room)), 0))
         WHERE id = ?1";
-    sql::query(statement).bind(int(change)).execute(db).await?;
+    db.run(statement, params![int(change)])?;
     Ok(())
 }
 
 /// Dates a change back to the request for which the client has made it, so that later decisions outweigh it.
-pub(crate) async fn set_requested(
-    db: &mut SqliteConnection,
-    change: u64,
-    time: Millis,
-) -> Result<(), VaultError> {
-    let query = sql::query("UPDATE changes SET created = ?, not_before = 0 WHERE id = ?");
-    query.bind(int(time.0)).bind(int(change)).execute(db).await?;
+pub(crate) fn set_requested(db: &Connection, change: u64, time: Millis) -> Result<(), VaultError> {
+    db.run("UPDATE changes SET created = ?, not_before = 0 WHERE id = ?", params![int(time.0), int(change)])?;
     Ok(())
 }
 
 /// Stores the account that a change is about.
-pub(crate) async fn set_account(
-    db: &mut SqliteConnection,
-    change: u64,
-    account: &AccountId,
-) -> Result<(), VaultError> {
-    sql::query("UPDATE changes SET account = ? WHERE id = ?")
-        .bind(account.as_bytes().as_slice())
-        .bind(int(change))
-        .execute(db)
-        .await?;
+pub(crate) fn set_account(db: &Connection, change: u64, account: &AccountId) -> Result<(), VaultError> {
+    db.run("UPDATE changes SET account = ? WHERE id = ?", params![account.as_bytes(), int(change)])?;
     Ok(())
 }
 
 /// Deletes a change.
-pub(crate) async fn remove(db: &mut SqliteConnection, change: u64) -> Result<(), VaultError> {
-    sql::query("DELETE FROM changes WHERE id = ?").bind(int(change)).execute(db).await?;
+pub(crate) fn remove(db: &Connection, change: u64) -> Result<(), VaultError> {
+    db.run("DELETE FROM changes WHERE id = ?", params![int(change)])?;
     Ok(())
 }
 
 /// Delays a change, with a reason.
-pub(crate) async fn delay(
-    db: &mut SqliteConnection,
-    change: u64,
-    due: Millis,
-    why: &str,
-) -> Result<(), VaultError> {
-    sql::query("UPDATE changes SET due = ?, reason = ? WHERE id = ?")
-        .bind(int(due.0))
-        .bind(why)
-        .bind(int(change))
-        .execute(db)
-        .await?;
+pub(crate) fn delay(db: &Connection, change: u64, due: Millis, why: &str) -> Result<(), VaultError> {
+    db.run("UPDATE changes SET due = ?, reason = ? WHERE id = ?", params![int(due.0), why, int(change)])?;
     Ok(())
 }
 
 /// Delays a change for a moment. Without a reason, a sync waits for it.
-pub(crate) async fn set_due(db: &mut SqliteConnection, change: u64, due: Millis) -> Result<(), VaultError> {
-    sql::query("UPDATE changes SET due = ? WHERE id = ?")
-        .bind(int(due.0))
-        .bind(int(change))
-        .execute(db)
-        .await?;
+pub(crate) fn set_due(db: &Connection, change: u64, due: Millis) -> Result<(), VaultError> {
+    db.run("UPDATE changes SET due = ? WHERE id = ?", params![int(due.0), int(change)])?;
     Ok(())
 }
 
-pub(crate) async fn set_state(
-    db: &mut SqliteConnection,
+pub(crate) fn set_state(
+    db: &Connection,
     change: u64,
     state: ChangeState,
     reason: Option<&str>,
 ) -> Result<(), VaultError> {
-    sql::query("UPDATE changes SET state = ?, reason = ? WHERE id = ?")
-        .bind(state.name())
-        .bind(reason)
-        .bind(int(change))
-        .execute(db)
-        .await?;
+    db.run(
+        "UPDATE changes SET state = ?, reason = ? WHERE id = ?",
+        params![state.name(), reason, int(change)],
+    )?;
     Ok(())
 }
 
 /// Returns the changes of a commit that was not decided to the waiting ones. They are due at `due`.
-pub(crate) async fn requeue(
-    db: &mut SqliteConnection,
-    room: &RoomId,
-    due: Millis,
-    alone: bool,
-) -> Result<(), VaultError> {
-    sql::query(
+pub(crate) fn requeue(db: &Connection, room: &RoomId, due: Millis, alone: bool) -> Result<(), VaultError> {
+    db.run(
         "UPDATE changes SET state = 'waiting', reason = NULL, attempts = attempts + 1, due = ?, alone = max(alone, ?)
          WHERE room = ? AND state = 'deciding'",
-    )
-    .bind(int(due.0))
-    .bind(alone)
-    .bind(room.as_bytes().as_slice())
-    .execute(db)
-    .await?;
+        params![int(due.0), alone, room.as_bytes()],
+    )?;
     Ok(())
 }
 
 /// Makes each of these changes need a commit of its own.
-pub(crate) async fn set_alone(db: &mut SqliteConnection, changes: &[u64]) -> Result<(), VaultError> {
+pub(crate) fn set_alone(db: &Connection, changes: &[u64]) -> Result<(), VaultError> {
     for change in changes {
-        sql::query("UPDATE changes SET alone = 1 WHERE id = ?").bind(int(*change)).execute(&mut *db).await?;
+        db.run("UPDATE changes SET alone = 1 WHERE id = ?", params![int(*change)])?;
     }
     Ok(())
 }
 
 /// Deletes the oldest finished changes.
-pub(crate) async fn prune(db: &mut SqliteConnection, room: &RoomId) -> Result<(), VaultError> {
-    sql::query(
+pub(crate) fn prune(db: &Connection, room: &RoomId) -> Result<(), VaultError> {
+    db.run(
         "DELETE FROM changes WHERE room = ?1 AND state IN ('done', 'refused') AND id <=
          (SELECT id FROM changes WHERE room = ?1 AND state IN ('done', 'refused') ORDER BY id DESC LIMIT 1 OFFSET ?2)",
-    )
-    .bind(room.as_bytes().as_slice())
-    .bind(int(MAX_KEPT))
-    .execute(db)
-    .await?;
+        params![room.as_bytes(), int(MAX_KEPT)],
+    )?;
     Ok(())
 }
 
 /// Returns the rooms with work: a change, a commit without a decision, a leaving member, a leaf to
 /// renew, or a room to publish. Direct rooms that are being created are handled separately.
-pub(crate) async fn rooms(db: &mut SqliteConnection, now: Millis) -> Result<Vec<RoomId>, VaultError> {
-    let rows = sql::query(
+pub(crate) fn rooms(db: &Connection, now: Millis) -> Result<Vec<RoomId>, VaultError> {
+    db.all(
         "SELECT room FROM (
              SELECT room FROM changes WHERE state IN ('waiting', 'deciding')
              UNION SELECT room FROM commits UNION SELECT room FROM publications UNION SELECT room FROM leavings
@@ -264,20 +214,15 @@ pub(crate) async fn rooms(db: &mut SqliteConnection, now: Millis) -> Result<Vec<
          WHERE room NOT IN (SELECT room FROM foundings WHERE room IS NOT NULL)
              AND room NOT IN (SELECT room FROM suspect_rooms)
            AND room IN (SELECT room FROM rooms WHERE state IN ('founding', 'active') AND current IS NULL)",
+        params![int(now.0)],
+        |row| id(row, "room", RoomId::from_slice),
     )
-    .bind(int(now.0))
-    .fetch_all(db)
-    .await?;
-    rows.iter().map(|row| id(row, "room", RoomId::from_slice)).collect()
 }
 
 /// Returns the time of the next work after `behind`. This includes the time until which messages
 /// wait for a room that is to add this device.
-pub(crate) async fn next_due(
-    db: &mut SqliteConnection,
-    behind: Millis,
-) -> Result<Option<Millis>, VaultError> {
-    let row = sql::query(
+pub(crate) fn next_due(db: &Connection, behind: Millis) -> Result<Option<Millis>, VaultError> {
+    db.one(
         "SELECT min(due) AS due FROM (
              SELECT due, room FROM changes WHERE state = 'waiting'
              UNION ALL SELECT due, room FROM leavings
@@ -285,59 +230,54 @@ pub(crate) async fn next_due(
              UNION ALL SELECT again AS due, room FROM commits
              UNION ALL SELECT awaited AS due, room FROM rooms WHERE EXISTS (SELECT 1 FROM intents))
          WHERE due > ? AND room IN (SELECT room FROM rooms WHERE state IN ('founding', 'active') AND current IS NULL OR awaited IS NOT NULL)",
+        params![int(behind.0)],
+        |row| Ok(optional_number(row, "due")?.map(Millis)),
     )
-    .bind(int(behind.0))
-    .fetch_one(db)
-    .await?;
-    Ok(optional_number(&row, "due")?.map(Millis))
 }
 
 /// Checks whether a change is in progress, and not waiting for something unreachable.
-pub(crate) async fn is_moving(db: &mut SqliteConnection) -> Result<bool, VaultError> {
-    Ok(sql::query_scalar(
+pub(crate) fn is_moving(db: &Connection) -> Result<bool, VaultError> {
+    db.one(
         "SELECT EXISTS (SELECT 1 FROM changes WHERE state IN ('waiting', 'deciding') AND reason IS NULL
-             AND room NOT IN (SELECT room FROM suspect_rooms)
-           AND room IN (SELECT room FROM rooms WHERE state IN ('founding', 'active') AND current IS NULL))",
+           AND room NOT IN (SELECT room FROM suspect_rooms)
+         AND room IN (SELECT room FROM rooms WHERE state IN ('founding', 'active') AND current IS NULL))",
+        &[],
+        first,
     )
-    .fetch_one(db)
-    .await?)
 }
 
 /// Queues the invitation of a member of the previous room to a successor, or of a member of a team.
-pub(crate) async fn insert_carried(
-    db: &mut SqliteConnection,
+pub(crate) fn insert_carried(
+    db: &Connection,
     room: &RoomId,
     account: &AccountId,
     now: Millis,
 ) -> Result<u64, VaultError> {
-    let id =
-        insert(&mut *db, room, &RoomChange::Devices { member: Who::Account(*account) }, Some(account), now)
-            .await?;
-    sql::query("UPDATE changes SET carried = 1 WHERE id = ?").bind(int(id)).execute(db).await?;
+    let id = insert(db, room, &RoomChange::Devices { member: Who::Account(*account) }, Some(account), now)?;
+    db.run("UPDATE changes SET carried = 1 WHERE id = ?", params![int(id)])?;
     Ok(id)
 }
 
 /// Queues a removal on which the client has decided.
-pub(crate) async fn insert_automatic_removal(
-    db: &mut SqliteConnection,
+pub(crate) fn insert_automatic_removal(
+    db: &Connection,
     room: &RoomId,
     account: &AccountId,
     now: Millis,
 ) -> Result<u64, VaultError> {
     insert_automatic(db, room, &RoomChange::Remove { member: Who::Account(*account) }, Some(account), now)
-        .await
 }
 
 /// Queues a change that the user has not asked for.
-pub(crate) async fn insert_automatic(
-    db: &mut SqliteConnection,
+pub(crate) fn insert_automatic(
+    db: &Connection,
     room: &RoomId,
     change: &RoomChange,
     account: Option<&AccountId>,
     now: Millis,
 ) -> Result<u64, VaultError> {
-    let id = insert(&mut *db, room, change, account, now).await?;
-    sql::query("UPDATE changes SET automatic = 1 WHERE id = ?").bind(int(id)).execute(db).await?;
+    let id = insert(db, room, change, account, now)?;
+    db.run("UPDATE changes SET automatic = 1 WHERE id = ?", params![int(id)])?;
     Ok(id)
 }
 
@@ -350,74 +290,67 @@ pub(crate) enum Automatic {
 }
 
 /// Withdraws such a change about an account. Returns whether one was waiting.
-pub(crate) async fn withdraw(
-    db: &mut SqliteConnection,
+pub(crate) fn withdraw(
+    db: &Connection,
     room: &RoomId,
     account: &AccountId,
     kind: Automatic,
 ) -> Result<bool, VaultError> {
-    let done = sql::query(
+    Ok(db.run(
         "DELETE FROM changes WHERE room = ? AND account = ? AND state = 'waiting'
          AND iif(?, carried, automatic AND change ->> 'want' = 'remove')",
-    );
-    let done = done
-        .bind(room.as_bytes().as_slice())
-        .bind(account.as_bytes().as_slice())
-        .bind(kind == Automatic::Invitation);
-    Ok(done.execute(db).await?.rows_affected() > 0)
+        params![room.as_bytes(), account.as_bytes(), kind == Automatic::Invitation],
+    )? > 0)
 }
 
 /// Makes such invitations of an account due. Returns their rooms.
-pub(crate) async fn hasten_carried(
-    db: &mut SqliteConnection,
-    account: &AccountId,
-) -> Result<Vec<RoomId>, VaultError> {
-    let rows = sql::query(
+pub(crate) fn hasten_carried(db: &Connection, account: &AccountId) -> Result<Vec<RoomId>, VaultError> {
+    db.all(
         "UPDATE changes SET due = 0 WHERE account = ? AND carried AND state = 'waiting' RETURNING room",
+        params![account.as_bytes()],
+        |row| id(row, "room", RoomId::from_slice),
     )
-    .bind(account.as_bytes().as_slice());
-    rows.fetch_all(db).await?.iter().map(|row| id(row, "room", RoomId::from_slice)).collect()
 }
 
 /// Checks whether a change is waiting or being decided.
-pub(crate) async fn is_open(
-    db: &mut SqliteConnection,
-    room: &RoomId,
-    change: &RoomChange,
-) -> Result<bool, VaultError> {
-    Ok(sql::query_scalar("SELECT EXISTS (SELECT 1 FROM changes WHERE room = ? AND change = ? AND state IN ('waiting', 'deciding'))").bind(room.as_bytes().as_slice()).bind(json_column(&Some(change))?).fetch_one(db).await?)
+pub(crate) fn is_open(db: &Connection, room: &RoomId, change: &RoomChange) -> Result<bool, VaultError> {
+    db.one(
+        "SELECT EXISTS (SELECT 1 FROM changes WHERE room = ? AND change = ? AND state IN ('waiting', 'deciding'))",
+        params![room.as_bytes(), json_column(&Some(change))?],
+        first,
+    )
 }
 
 /// Moves the user's open and refused changes to the room that replaces theirs.
-pub(crate) async fn move_open(
-    db: &mut SqliteConnection,
-    from: &RoomId,
-    to: &RoomId,
-) -> Result<(), VaultError> {
-    sql::query("DELETE FROM changes WHERE room = ? AND (change ->> 'want' = 'devices' OR automatic)")
-        .bind(from.as_bytes().as_slice())
-        .execute(&mut *db)
-        .await?;
-    sql::query("UPDATE changes SET room = ?, state = 'waiting', reason = NULL, due = 0, attempts = 0 WHERE room = ? AND state IN ('waiting', 'deciding')")
-        .bind(to.as_bytes().as_slice()).bind(from.as_bytes().as_slice()).execute(&mut *db).await?;
+pub(crate) fn move_open(db: &Connection, from: &RoomId, to: &RoomId) -> Result<(), VaultError> {
+    db.run(
+        "DELETE FROM changes WHERE room = ? AND (change ->> 'want' = 'devices' OR automatic)",
+        params![from.as_bytes()],
+    )?;
+    db.run(
+        "UPDATE changes SET room = ?, state = 'waiting', reason = NULL, due = 0, attempts = 0 WHERE room = ? AND state IN ('waiting', 'deciding')",
+        params![to.as_bytes(), from.as_bytes()],
+    )?;
     // The user may not have seen a refusal yet.
-    sql::query("UPDATE changes SET room = ? WHERE room = ? AND state = 'refused'")
-        .bind(to.as_bytes().as_slice())
-        .bind(from.as_bytes().as_slice())
-        .execute(db)
-        .await?;
+    db.run(
+        "UPDATE changes SET room = ? WHERE room = ? AND state = 'refused'",
+        params![to.as_bytes(), from.as_bytes()],
+    )?;
     Ok(())
 }
 
 /// Returns the accounts that are being added, removed or given a role, or for which that was refused within the last minutes. What
 /// clients do by themselves waits for these.
-pub(crate) async fn busy_accounts(
-    db: &mut SqliteConnection,
+pub(crate) fn busy_accounts(
+    db: &Connection,
     room: &RoomId,
     now: Millis,
 ) -> Result<BTreeSet<AccountId>, VaultError> {
     const PAUSE_MS: u64 = 10 * 60 * 1_000;
-    let rows = sql::query("SELECT account FROM changes WHERE room = ? AND account IS NOT NULL AND (carried OR change ->> 'want' <> 'devices')
-         AND (state IN ('waiting', 'deciding') OR state = 'refused' AND created > ?)").bind(room.as_bytes().as_slice()).bind(int(now.0.saturating_sub(PAUSE_MS))).fetch_all(db).await?;
-    rows.iter().map(|row| id(row, "account", AccountId::from_slice)).collect()
+    db.collect(
+        "SELECT account FROM changes WHERE room = ? AND account IS NOT NULL AND (carried OR change ->> 'want' <> 'devices')
+         AND (state IN ('waiting', 'deciding') OR state = 'refused' AND created > ?)",
+        params![room.as_bytes(), int(now.0.saturating_sub(PAUSE_MS))],
+        |row| id(row, "account", AccountId::from_slice),
+    )
 }

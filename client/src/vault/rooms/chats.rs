@@ -5,11 +5,12 @@ use std::collections::HashMap;
 
 use posthouse_spec::room::RoomContext;
 use posthouse_spec::{AccountId, Millis};
+use rusqlite::{Connection, Row, params};
 
 use super::room::{ListedRoom, listed_columns, read_listed};
 use crate::error::VaultError;
-use crate::vault::db::columns::{cbor, int, number, optional_number};
-use crate::vault::db::sql::{self, SqliteConnection, SqliteRow};
+use crate::vault::db::columns::{cbor, int, number, optional_bytes, optional_number};
+use crate::vault::db::sql::Sql as _;
 
 /// A room with the data that the list of chats shows.
 pub(crate) struct ChatRow {
@@ -85,55 +86,55 @@ macro_rules! standing_in {
 }
 
 /// Returns all rooms except the device room, the newest first.
-pub(crate) async fn all(db: &mut SqliteConnection) -> Result<Vec<ChatRow>, VaultError> {
-    let rows = sql::query(select!("shown_rooms AS rooms", "rooms.kind <> 4 ORDER BY rooms.created DESC"));
-    rows.fetch_all(db).await?.iter().map(read).collect()
+pub(crate) fn all(db: &Connection) -> Result<Vec<ChatRow>, VaultError> {
+    db.all(select!("shown_rooms AS rooms", "rooms.kind <> 4 ORDER BY rooms.created DESC"), &[], read)
 }
 
 /// Returns the rooms of the conversation with this id, the newest first.
-pub(crate) async fn of(db: &mut SqliteConnection, conversation: &[u8]) -> Result<Vec<ChatRow>, VaultError> {
-    let rows = sql::query(select!(
-        "shown_rooms AS rooms",
-        "(rooms.peer = ?1 OR rooms.room = ?1) AND rooms.kind <> 4 ORDER BY rooms.created DESC"
-    ));
-    rows.bind(conversation).fetch_all(db).await?.iter().map(read).collect()
+pub(crate) fn of(db: &Connection, conversation: &[u8]) -> Result<Vec<ChatRow>, VaultError> {
+    db.all(
+        select!(
+            "shown_rooms AS rooms",
+            "(rooms.peer = ?1 OR rooms.room = ?1) AND rooms.kind <> 4 ORDER BY rooms.created DESC"
+        ),
+        params![conversation],
+        read,
+    )
 }
 
 /// Returns the chats without a room that belong in the list: the notes to self once there was one, and people with a
 /// draft, a pin, or an unsent or imported message. Their rooms get the code `suite`.
-pub(crate) async fn without_room(
-    db: &mut SqliteConnection,
-    own: &AccountId,
-    suite: u64,
-) -> Result<Vec<ChatRow>, VaultError> {
-    let rows = sql::query(select!(
-        standing_in!(
-            "SELECT ?1 AS account WHERE EXISTS (SELECT 1 FROM messages WHERE peer = ?1)
+pub(crate) fn without_room(db: &Connection, own: &AccountId, suite: u64) -> Result<Vec<ChatRow>, VaultError> {
+    db.all(
+        select!(
+            standing_in!(
+                "SELECT ?1 AS account WHERE EXISTS (SELECT 1 FROM messages WHERE peer = ?1)
              UNION SELECT unhex(substr(name, 7)) FROM records WHERE name GLOB 'draft/*' AND value IS NOT NULL
              UNION SELECT unhex(substr(name, 8)) FROM records WHERE name GLOB 'pinned/*' AND value IS NOT NULL
              UNION SELECT account FROM contacts c WHERE EXISTS
                 (SELECT 1 FROM messages m WHERE m.peer = c.account AND m.rank < 1 << 62 AND m.kind = 'text')
              UNION SELECT peer FROM messages WHERE state IN ('queued', 'sealed', 'failed') AND kind = 'text'"
+            ),
+            "rooms.peer = ?1 OR contacts.alias IS NOT NULL"
         ),
-        "rooms.peer = ?1 OR contacts.alias IS NOT NULL"
-    ));
-    rows.bind(own.as_bytes().as_slice()).bind(int(suite)).fetch_all(db).await?.iter().map(read).collect()
+        params![own.as_bytes(), int(suite)],
+        read,
+    )
 }
 
 /// Returns the last own message of each conversation that waits or has failed, with the number of failed ones there.
-pub(crate) async fn unsent(db: &mut SqliteConnection) -> Result<HashMap<u64, u64>, VaultError> {
-    let rows = sql::query(
+pub(crate) fn unsent(db: &Connection) -> Result<HashMap<u64, u64>, VaultError> {
+    db.collect(
         "SELECT max(local) AS local, sum(state = 'failed') AS failed FROM messages INDEXED BY messages_unsent
          WHERE state IN ('queued', 'sealed', 'failed') AND kind = 'text' AND deleted IS NULL AND rank = 4611686018427387904
          GROUP BY coalesce(peer, room, (SELECT account FROM contacts WHERE alias = to_alias), to_alias)",
+        &[],
+        |row| Ok((number(row, "local")?, number(row, "failed")?)),
     )
-    .fetch_all(db)
-    .await?;
-    rows.iter().map(|row| Ok((number(row, "local")?, number(row, "failed")?))).collect()
 }
 
-fn read(row: &SqliteRow) -> Result<ChatRow, VaultError> {
-    let has_context = row.try_get::<Option<&[u8]>, _>("context")?.is_some();
+fn read(row: &Row<'_>) -> Result<ChatRow, VaultError> {
+    let has_context = optional_bytes(row, "context")?.is_some();
     Ok(ChatRow {
         listed: read_listed(row)?,
         pinned: number(row, "pinned")? == 1,

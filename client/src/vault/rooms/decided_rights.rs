@@ -1,11 +1,12 @@
 //! Table of the latest decision that this device knows about each role, ban and rule of a group.
 
 use posthouse_spec::{AccountId, DeviceId, Epoch, Millis, RoomId};
+use rusqlite::{Connection, Row, params};
 
 use crate::error::VaultError;
 use crate::model::right::Right;
-use crate::vault::db::columns::{int, json_column, number, optional_id};
-use crate::vault::db::sql::{self, SqliteConnection, SqliteRow};
+use crate::vault::db::columns::{int, json_column, number, optional_id, text};
+use crate::vault::db::sql::Sql as _;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) struct DecidedRight {
@@ -28,7 +29,7 @@ pub(crate) struct SeenCommit {
     pub(crate) time: Millis,
 }
 
-fn read(row: &SqliteRow) -> Result<DecidedRight, VaultError> {
+fn read(row: &Row<'_>) -> Result<DecidedRight, VaultError> {
     let commit = match optional_id(row, "room", RoomId::from_slice)? {
         Some(room) => Some(SeenCommit {
             room,
@@ -38,7 +39,7 @@ fn read(row: &SqliteRow) -> Result<DecidedRight, VaultError> {
         None => None,
     };
     Ok(DecidedRight {
-        right: serde_json::from_str(row.try_get("change")?)
+        right: serde_json::from_str(text(row, "change")?)
             .map_err(|error| VaultError::Content(format!("a decided right: {error}")))?,
         time: Millis(number(row, "time")?),
         commit,
@@ -52,77 +53,66 @@ fn read(row: &SqliteRow) -> Result<DecidedRight, VaultError> {
 }
 
 /// Returns the decisions about a group, newest first.
-pub(crate) async fn all(db: &mut SqliteConnection, chat: &RoomId) -> Result<Vec<DecidedRight>, VaultError> {
-    let query = sql::query("SELECT * FROM decided_rights WHERE chat = ? ORDER BY time DESC");
-    query.bind(chat.as_bytes().as_slice()).fetch_all(db).await?.iter().map(read).collect()
+pub(crate) fn all(db: &Connection, chat: &RoomId) -> Result<Vec<DecidedRight>, VaultError> {
+    db.all("SELECT * FROM decided_rights WHERE chat = ? ORDER BY time DESC", params![chat.as_bytes()], read)
 }
 
 /// Returns the decisions that the current room lacks.
-pub(crate) async fn missed(
-    db: &mut SqliteConnection,
-    chat: &RoomId,
-) -> Result<Vec<DecidedRight>, VaultError> {
-    let query = sql::query("SELECT * FROM decided_rights WHERE chat = ? AND is_missed");
-    query.bind(chat.as_bytes().as_slice()).fetch_all(db).await?.iter().map(read).collect()
+pub(crate) fn missed(db: &Connection, chat: &RoomId) -> Result<Vec<DecidedRight>, VaultError> {
+    db.all("SELECT * FROM decided_rights WHERE chat = ? AND is_missed", params![chat.as_bytes()], read)
 }
 
 /// Returns the decision with the same subject as `right`.
-pub(crate) async fn find(
-    db: &mut SqliteConnection,
-    chat: &RoomId,
-    right: Right,
-) -> Result<Option<DecidedRight>, VaultError> {
-    let query = sql::query("SELECT * FROM decided_rights WHERE chat = ? AND subject = ?");
-    let query = query.bind(chat.as_bytes().as_slice()).bind(right.subject());
-    query.fetch_optional(db).await?.as_ref().map(read).transpose()
+pub(crate) fn find(db: &Connection, chat: &RoomId, right: Right) -> Result<Option<DecidedRight>, VaultError> {
+    db.optional(
+        "SELECT * FROM decided_rights WHERE chat = ? AND subject = ?",
+        params![chat.as_bytes(), right.subject()],
+        read,
+    )
 }
 
 /// Checks whether the subject of `right` has got a stricter value after `time`. A decision that confirms the value is no change.
-pub(crate) async fn is_restricted_after(
-    db: &mut SqliteConnection,
+pub(crate) fn is_restricted_after(
+    db: &Connection,
     chat: &RoomId,
     right: Right,
     time: Millis,
 ) -> Result<bool, VaultError> {
-    let query = sql::query("SELECT * FROM decided_rights WHERE chat = ? AND subject = ? AND since > ?");
-    let query = query.bind(chat.as_bytes().as_slice()).bind(right.subject()).bind(int(time.0));
-    let latest = query.fetch_optional(db).await?.as_ref().map(read).transpose()?;
+    let latest = db.optional(
+        "SELECT * FROM decided_rights WHERE chat = ? AND subject = ? AND since > ?",
+        params![chat.as_bytes(), right.subject(), int(time.0)],
+        read,
+    )?;
     Ok(latest.is_some_and(|latest| latest.right.is_stricter_than(right)))
 }
 
-pub(crate) async fn put(
-    db: &mut SqliteConnection,
-    chat: &RoomId,
-    decided: &DecidedRight,
-) -> Result<(), VaultError> {
+pub(crate) fn put(db: &Connection, chat: &RoomId, decided: &DecidedRight) -> Result<(), VaultError> {
     let (commit, author) = (decided.commit.as_ref(), decided.author.as_ref());
-    sql::query(
+    db.run(
         "INSERT OR REPLACE INTO decided_rights VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10, coalesce(
-             (SELECT min(since, ?4) FROM decided_rights
-              WHERE chat = ?1 AND subject = ?2 AND change = ?3 AND committed IS ?7), ?4))",
-    )
-    .bind(chat.as_bytes().as_slice())
-    .bind(decided.right.subject())
-    .bind(json_column(&Some(decided.right))?)
-    .bind(int(decided.time.0))
-    .bind(commit.map(|commit| commit.room.as_bytes().as_slice()))
-    .bind(commit.map(|commit| int(commit.epoch.0)))
-    .bind(commit.map(|commit| int(commit.time.0)))
-    .bind(author.map(|(account, _)| account.as_bytes().as_slice()))
-    .bind(author.map(|(_, device)| device.as_bytes().as_slice()))
-    .bind(decided.is_missed)
-    .execute(db)
-    .await?;
+         (SELECT min(since, ?4) FROM decided_rights
+          WHERE chat = ?1 AND subject = ?2 AND change = ?3 AND committed IS ?7), ?4))",
+        params![
+            chat.as_bytes(),
+            decided.right.subject(),
+            json_column(&Some(decided.right))?,
+            int(decided.time.0),
+            commit.map(|commit| commit.room.as_bytes().as_slice()),
+            commit.map(|commit| int(commit.epoch.0)),
+            commit.map(|commit| int(commit.time.0)),
+            author.map(|(account, _)| account.as_bytes().as_slice()),
+            author.map(|(_, device)| device.as_bytes().as_slice()),
+            decided.is_missed,
+        ],
+    )?;
     Ok(())
 }
 
 /// Forgets the decision with the same subject as `right`, or all decisions about a group.
-pub(crate) async fn forget(
-    db: &mut SqliteConnection,
-    chat: &RoomId,
-    right: Option<Right>,
-) -> Result<(), VaultError> {
-    let query = sql::query("DELETE FROM decided_rights WHERE chat = ? AND subject = coalesce(?, subject)");
-    query.bind(chat.as_bytes().as_slice()).bind(right.map(Right::subject)).execute(db).await?;
+pub(crate) fn forget(db: &Connection, chat: &RoomId, right: Option<Right>) -> Result<(), VaultError> {
+    db.run(
+        "DELETE FROM decided_rights WHERE chat = ? AND subject = coalesce(?, subject)",
+        params![chat.as_bytes(), right.map(Right::subject)],
+    )?;
     Ok(())
 }

@@ -2,10 +2,11 @@
 //! continues after a crash.
 
 use posthouse_spec::{AccountId, RoomId};
+use rusqlite::{Connection, Row, params};
 
 use crate::error::VaultError;
 use crate::vault::db::columns::{int, number, optional_id};
-use crate::vault::db::sql::{self, SqliteConnection};
+use crate::vault::db::sql::Sql as _;
 
 /// A direct room that is being created.
 pub(crate) struct PendingDirectRoom {
@@ -19,82 +20,56 @@ pub(crate) struct PendingDirectRoom {
 }
 
 /// Starts to create a room with an account, unless this has begun.
-pub(crate) async fn begin(db: &mut SqliteConnection, peer: &AccountId) -> Result<(), VaultError> {
-    sql::query("INSERT OR IGNORE INTO foundings (peer) VALUES (?)")
-        .bind(peer.as_bytes().as_slice())
-        .execute(db)
-        .await?;
+pub(crate) fn begin(db: &Connection, peer: &AccountId) -> Result<(), VaultError> {
+    db.run("INSERT OR IGNORE INTO foundings (peer) VALUES (?)", params![peer.as_bytes()])?;
     Ok(())
 }
 
 /// Returns the room that is being created with an account.
-pub(crate) async fn find(
-    db: &mut SqliteConnection,
-    peer: &AccountId,
-) -> Result<Option<PendingDirectRoom>, VaultError> {
-    let row = sql::query("SELECT * FROM foundings WHERE peer = ?")
-        .bind(peer.as_bytes().as_slice())
-        .fetch_optional(db)
-        .await?;
-    let Some(row) = row else { return Ok(None) };
-    let room = match optional_id(&row, "room", RoomId::from_slice)? {
-        Some(room) => Some((room, row.try_get("group_info")?)),
-        None => None,
+pub(crate) fn find(db: &Connection, peer: &AccountId) -> Result<Option<PendingDirectRoom>, VaultError> {
+    let read = |row: &Row<'_>| {
+        let room = match optional_id(row, "room", RoomId::from_slice)? {
+            Some(room) => Some((room, row.get("group_info")?)),
+            None => None,
+        };
+        Ok(PendingDirectRoom {
+            peer: *peer,
+            room,
+            founded: number(row, "founded")? == 1,
+            attempts: number(row, "attempts")?,
+        })
     };
-    Ok(Some(PendingDirectRoom {
-        peer: *peer,
-        room,
-        founded: number(&row, "founded")? == 1,
-        attempts: number(&row, "attempts")?,
-    }))
+    db.optional("SELECT * FROM foundings WHERE peer = ?", params![peer.as_bytes()], read)
 }
 
 /// Stores the room that was created on this device.
-pub(crate) async fn set_room(
-    db: &mut SqliteConnection,
+pub(crate) fn set_room(
+    db: &Connection,
     peer: &AccountId,
     room: &RoomId,
     group_info: &[u8],
 ) -> Result<(), VaultError> {
-    sql::query("UPDATE foundings SET room = ?, group_info = ?, founded = 0 WHERE peer = ?")
-        .bind(room.as_bytes().as_slice())
-        .bind(group_info)
-        .bind(peer.as_bytes().as_slice())
-        .execute(db)
-        .await?;
+    db.run(
+        "UPDATE foundings SET room = ?, group_info = ?, founded = 0 WHERE peer = ?",
+        params![room.as_bytes(), group_info, peer.as_bytes()],
+    )?;
     Ok(())
 }
 
 /// Records whether the hub has the room.
-pub(crate) async fn set_founded(
-    db: &mut SqliteConnection,
-    peer: &AccountId,
-    founded: bool,
-) -> Result<(), VaultError> {
-    sql::query("UPDATE foundings SET founded = ? WHERE peer = ?")
-        .bind(founded)
-        .bind(peer.as_bytes().as_slice())
-        .execute(db)
-        .await?;
+pub(crate) fn set_founded(db: &Connection, peer: &AccountId, founded: bool) -> Result<(), VaultError> {
+    db.run("UPDATE foundings SET founded = ? WHERE peer = ?", params![founded, peer.as_bytes()])?;
     Ok(())
 }
 
 /// Sets the number of refused invitations.
-pub(crate) async fn set_attempts(
-    db: &mut SqliteConnection,
-    peer: &AccountId,
-    attempts: u64,
-) -> Result<(), VaultError> {
-    sql::query("UPDATE foundings SET attempts = ? WHERE peer = ?")
-        .bind(int(attempts))
-        .bind(peer.as_bytes().as_slice())
-        .execute(db)
-        .await?;
+pub(crate) fn set_attempts(db: &Connection, peer: &AccountId, attempts: u64) -> Result<(), VaultError> {
+    db.run("UPDATE foundings SET attempts = ? WHERE peer = ?", params![int(attempts), peer.as_bytes()])?;
     Ok(())
 }
 
 /// Deletes the record, because the room is ready or was abandoned.
-pub(crate) async fn remove(db: &mut SqliteConnection, peer: &AccountId) -> Result<(), VaultError> {
-    sql::query("DELETE FROM foundings WHERE peer = ?").bind(peer.as_bytes().as_slice()).execute(db).await?;
+pub(crate) fn remove(db: &Connection, peer: &AccountId) -> Result<(), VaultError> {
+    db.run("DELETE FROM foundings WHERE peer = ?", params![peer.as_bytes()])?;
     Ok(())
 }

@@ -4,10 +4,11 @@
 use posthouse_spec::cbor::Cbor as _;
 use posthouse_spec::room::LeaveClaim;
 use posthouse_spec::{AccountId, Millis, RoomId, Signed};
+use rusqlite::{Connection, Row, params};
 
 use crate::error::VaultError;
 use crate::vault::db::columns::{id, int, number, optional_id};
-use crate::vault::db::sql::{self, SqliteConnection, SqliteRow};
+use crate::vault::db::sql::{Sql as _, first};
 
 pub(crate) struct DisplacedChat {
     pub(crate) room: RoomId,
@@ -26,25 +27,23 @@ impl DisplacedChat {
     }
 }
 
-pub(crate) async fn put(db: &mut SqliteConnection, entry: &DisplacedChat) -> Result<(), VaultError> {
-    sql::query("INSERT OR REPLACE INTO reentries VALUES (?, ?, ?, ?, ?)")
-        .bind(entry.room.as_bytes().as_slice())
-        .bind(entry.claim.as_ref().map(Signed::to_cbor))
-        .bind(entry.founds)
-        .bind(int(entry.attempts))
-        .bind(int(entry.due.0))
-        .execute(db)
-        .await?;
+pub(crate) fn put(db: &Connection, entry: &DisplacedChat) -> Result<(), VaultError> {
+    db.run(
+        "INSERT OR REPLACE INTO reentries VALUES (?, ?, ?, ?, ?)",
+        params![
+            entry.room.as_bytes(),
+            entry.claim.as_ref().map(Signed::to_cbor),
+            entry.founds,
+            int(entry.attempts),
+            int(entry.due.0),
+        ],
+    )?;
     Ok(())
 }
 
 /// Returns all entries, those of the chats with the newest messages first.
-pub(crate) async fn all(db: &mut SqliteConnection) -> Result<Vec<DisplacedChat>, VaultError> {
-    let rows = sql::query(
-        "SELECT e.* FROM reentries e CROSS JOIN rooms r USING (room)
-         ORDER BY (SELECT max(sent) FROM messages m WHERE m.room = coalesce(r.chat, r.room)) DESC",
-    );
-    let read = |row: &SqliteRow| {
+pub(crate) fn all(db: &Connection) -> Result<Vec<DisplacedChat>, VaultError> {
+    let read = |row: &Row<'_>| {
         Ok(DisplacedChat {
             room: id(row, "room", RoomId::from_slice)?,
             claim: optional_id(row, "claim", |bytes| Signed::from_cbor(bytes).ok())?,
@@ -53,43 +52,51 @@ pub(crate) async fn all(db: &mut SqliteConnection) -> Result<Vec<DisplacedChat>,
             due: Millis(number(row, "due")?),
         })
     };
-    rows.fetch_all(db).await?.iter().map(read).collect()
+    db.all(
+        "SELECT e.* FROM reentries e CROSS JOIN rooms r USING (room)
+         ORDER BY (SELECT max(sent) FROM messages m WHERE m.room = coalesce(r.chat, r.room)) DESC",
+        &[],
+        read,
+    )
 }
 
 /// Makes the entries of the rooms with an account due.
-pub(crate) async fn hasten(db: &mut SqliteConnection, account: &AccountId) -> Result<(), VaultError> {
-    sql::query(
+pub(crate) fn hasten(db: &Connection, account: &AccountId) -> Result<(), VaultError> {
+    db.run(
         "UPDATE reentries SET due = 0, attempts = 0
          WHERE NOT founds AND room IN (SELECT room FROM members WHERE account = ?1 UNION SELECT room FROM rooms WHERE peer = ?1)",
-    ).bind(account.as_bytes().as_slice()).execute(db).await?;
+        params![account.as_bytes()],
+    )?;
     Ok(())
 }
 
 /// Deletes the entries of a room's conversation.
-pub(crate) async fn remove(db: &mut SqliteConnection, room: &RoomId) -> Result<(), VaultError> {
-    sql::query(
+pub(crate) fn remove(db: &Connection, room: &RoomId) -> Result<(), VaultError> {
+    db.run(
         "DELETE FROM reentries WHERE room IN (SELECT room FROM rooms WHERE conversation = (SELECT conversation FROM rooms WHERE room = ?))",
-    ).bind(room.as_bytes().as_slice()).execute(db).await?;
+        params![room.as_bytes()],
+    )?;
     Ok(())
 }
 
 /// Returns the number of entries and of invitations to successors that are due by a time, and wait for nobody else.
-pub(crate) async fn untried(db: &mut SqliteConnection, by: Millis) -> Result<u64, VaultError> {
-    let count: i64 = sql::query_scalar(
+pub(crate) fn untried(db: &Connection, by: Millis) -> Result<u64, VaultError> {
+    let count: i64 = db.one(
         "SELECT (SELECT coalesce(sum(iif(founds, (SELECT count(*) FROM members m WHERE m.room = e.room), 1)), 0)
              FROM reentries e WHERE attempts = 0 AND due <= ?)
-         + (SELECT count(*) FROM changes WHERE carried AND state IN ('waiting', 'deciding') AND due <= created)").bind(int(by.0)).fetch_one(db).await?;
+         + (SELECT count(*) FROM changes WHERE carried AND state IN ('waiting', 'deciding') AND due <= created)",
+        params![int(by.0)],
+        first,
+    )?;
     Ok(count.unsigned_abs())
 }
 
 /// Checks whether this device waits for a group of which an account is a member.
-pub(crate) async fn has_group_with(
-    db: &mut SqliteConnection,
-    account: &AccountId,
-) -> Result<bool, VaultError> {
-    let query = sql::query_scalar(
+pub(crate) fn has_group_with(db: &Connection, account: &AccountId) -> Result<bool, VaultError> {
+    db.one(
         "SELECT EXISTS (SELECT 1 FROM reentries CROSS JOIN rooms USING (room) CROSS JOIN members USING (room)
          WHERE peer IS NULL AND NOT founds AND account = ?)",
-    );
-    Ok(query.bind(account.as_bytes().as_slice()).fetch_one(db).await?)
+        params![account.as_bytes()],
+        first,
+    )
 }

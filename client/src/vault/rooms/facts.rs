@@ -2,10 +2,11 @@
 //! each subject wins, in whatever order they arrive.
 
 use posthouse_spec::MessageId;
+use rusqlite::{Connection, params};
 
 use crate::error::VaultError;
 use crate::vault::db::columns::{id, int, number};
-use crate::vault::db::sql::{self, SqliteConnection};
+use crate::vault::db::sql::Sql as _;
 use crate::vault::messages::retention::ConversationId;
 
 /// Subject of a fact.
@@ -40,45 +41,37 @@ pub(crate) struct FactRow {
 }
 
 /// Returns the fact about a subject.
-pub(crate) async fn find(
-    db: &mut SqliteConnection,
+pub(crate) fn find(
+    db: &Connection,
     within: &ConversationId,
     subject: &Subject,
 ) -> Result<Option<FactRow>, VaultError> {
-    let row = sql::query("SELECT * FROM facts WHERE conversation = ? AND subject = ?")
-        .bind(within.id())
-        .bind(subject.name())
-        .fetch_optional(db)
-        .await?;
-    row.map(|row| {
-        Ok(FactRow {
-            version: number(&row, "version")?,
-            id: id(&row, "id", MessageId::from_slice)?,
-            value: row.try_get::<Option<i64>, _>("value")?.map(i64::unsigned_abs),
-        })
-    })
-    .transpose()
+    db.optional(
+        "SELECT * FROM facts WHERE conversation = ? AND subject = ?",
+        params![within.id(), subject.name()],
+        |row| {
+            Ok(FactRow {
+                version: number(row, "version")?,
+                id: id(row, "id", MessageId::from_slice)?,
+                value: row.get::<_, Option<i64>>("value")?.map(i64::unsigned_abs),
+            })
+        },
+    )
 }
 
 /// Stores a fact, if it is newer than the stored one. Returns whether it is.
-pub(crate) async fn put(
-    db: &mut SqliteConnection,
+pub(crate) fn put(
+    db: &Connection,
     within: &ConversationId,
     subject: &Subject,
     fact: &FactRow,
 ) -> Result<bool, VaultError> {
-    let done = sql::query(
+    let done = db.run(
         "INSERT INTO facts (conversation, subject, version, id, value) VALUES (?, ?, ?, ?, ?)
          ON CONFLICT (conversation, subject) DO UPDATE
              SET version = excluded.version, id = excluded.id, value = excluded.value
              WHERE (excluded.version, excluded.id) > (version, id)",
-    )
-    .bind(within.id())
-    .bind(subject.name())
-    .bind(int(fact.version))
-    .bind(fact.id.as_bytes().as_slice())
-    .bind(fact.value.map(int))
-    .execute(db)
-    .await?;
-    Ok(done.rows_affected() > 0)
+        params![within.id(), subject.name(), int(fact.version), fact.id.as_bytes(), fact.value.map(int)],
+    )?;
+    Ok(done > 0)
 }

@@ -4,163 +4,133 @@
 use std::collections::BTreeSet;
 
 use posthouse_spec::{AccountId, DeviceId, RoomId};
+use rusqlite::{Connection, params};
 
 use crate::error::VaultError;
 use crate::vault::db::columns::id;
-use crate::vault::db::sql::{self, SqliteConnection};
+use crate::vault::db::sql::{Sql as _, first};
 
 /// Records a device that is not proven to belong to its account. Returns whether the account's
 /// relay has been asked since, and has answered.
-pub(crate) async fn doubt(
-    db: &mut SqliteConnection,
-    account: &AccountId,
-    device: &DeviceId,
-) -> Result<bool, VaultError> {
-    sql::query("INSERT INTO doubted_devices (account, device) VALUES (?, ?) ON CONFLICT DO NOTHING")
-        .bind(account.as_bytes().as_slice())
-        .bind(device.as_bytes().as_slice())
-        .execute(&mut *db)
-        .await?;
-    Ok(sql::query_scalar("SELECT asked = 1 FROM doubted_devices WHERE account = ? AND device = ?")
-        .bind(account.as_bytes().as_slice())
-        .bind(device.as_bytes().as_slice())
-        .fetch_one(db)
-        .await?)
+pub(crate) fn doubt(db: &Connection, account: &AccountId, device: &DeviceId) -> Result<bool, VaultError> {
+    db.run(
+        "INSERT INTO doubted_devices (account, device) VALUES (?, ?) ON CONFLICT DO NOTHING",
+        params![account.as_bytes(), device.as_bytes()],
+    )?;
+    db.one(
+        "SELECT asked = 1 FROM doubted_devices WHERE account = ? AND device = ?",
+        params![account.as_bytes(), device.as_bytes()],
+        first,
+    )
 }
 
 /// Records that the relays of all accounts with a requested chain are being asked now.
-pub(crate) async fn ask(db: &mut SqliteConnection) -> Result<(), VaultError> {
-    sql::query(
+pub(crate) fn ask(db: &Connection) -> Result<(), VaultError> {
+    db.run(
         "UPDATE doubted_devices SET asked = 2 WHERE asked = 0 AND account IN (SELECT account FROM wanted_chains)",
-    )
-    .execute(db)
-    .await?;
+        &[],
+    )?;
     Ok(())
 }
 
 /// Records that an account's relay has answered. Returns whether it was asked because of a device
 /// in doubt.
-pub(crate) async fn answered(db: &mut SqliteConnection, account: &AccountId) -> Result<bool, VaultError> {
-    let done = sql::query("UPDATE doubted_devices SET asked = 1 WHERE account = ? AND asked = 2")
-        .bind(account.as_bytes().as_slice())
-        .execute(db)
-        .await?;
-    Ok(done.rows_affected() > 0)
+pub(crate) fn answered(db: &Connection, account: &AccountId) -> Result<bool, VaultError> {
+    let done = db.run(
+        "UPDATE doubted_devices SET asked = 1 WHERE account = ? AND asked = 2",
+        params![account.as_bytes()],
+    )?;
+    Ok(done > 0)
 }
 
 /// Deletes the doubts about an account's devices.
-pub(crate) async fn clear_doubts(db: &mut SqliteConnection, account: &AccountId) -> Result<(), VaultError> {
-    sql::query("DELETE FROM doubted_devices WHERE account = ?")
-        .bind(account.as_bytes().as_slice())
-        .execute(db)
-        .await?;
+pub(crate) fn clear_doubts(db: &Connection, account: &AccountId) -> Result<(), VaultError> {
+    db.run("DELETE FROM doubted_devices WHERE account = ?", params![account.as_bytes()])?;
     Ok(())
 }
 
 /// Returns the foreign devices of an account in a room.
-pub(crate) async fn of_account(
-    db: &mut SqliteConnection,
+pub(crate) fn of_account(
+    db: &Connection,
     room: &RoomId,
     account: &AccountId,
 ) -> Result<BTreeSet<DeviceId>, VaultError> {
-    let rows = sql::query("SELECT device FROM foreign_devices WHERE room = ? AND account = ?")
-        .bind(room.as_bytes().as_slice())
-        .bind(account.as_bytes().as_slice())
-        .fetch_all(db)
-        .await?;
-    rows.iter().map(|row| id(row, "device", DeviceId::from_slice)).collect()
+    db.collect(
+        "SELECT device FROM foreign_devices WHERE room = ? AND account = ?",
+        params![room.as_bytes(), account.as_bytes()],
+        |row| id(row, "device", DeviceId::from_slice),
+    )
 }
 
 /// Stores the foreign devices of an account in a room. Returns whether one of them is new.
-pub(crate) async fn replace(
-    db: &mut SqliteConnection,
+pub(crate) fn replace(
+    db: &Connection,
     room: &RoomId,
     account: &AccountId,
     devices: &[DeviceId],
 ) -> Result<bool, VaultError> {
-    let known = of_account(&mut *db, room, account).await?;
+    let known = of_account(db, room, account)?;
     if known.iter().eq(devices.iter().collect::<BTreeSet<_>>()) {
         return Ok(false);
     }
-    sql::query("DELETE FROM foreign_devices WHERE room = ? AND account = ?")
-        .bind(room.as_bytes().as_slice())
-        .bind(account.as_bytes().as_slice())
-        .execute(&mut *db)
-        .await?;
+    db.run(
+        "DELETE FROM foreign_devices WHERE room = ? AND account = ?",
+        params![room.as_bytes(), account.as_bytes()],
+    )?;
     for device in devices {
-        sql::query("INSERT OR REPLACE INTO foreign_devices (room, account, device) VALUES (?, ?, ?)")
-            .bind(room.as_bytes().as_slice())
-            .bind(account.as_bytes().as_slice())
-            .bind(device.as_bytes().as_slice())
-            .execute(&mut *db)
-            .await?;
+        db.run(
+            "INSERT OR REPLACE INTO foreign_devices (room, account, device) VALUES (?, ?, ?)",
+            params![room.as_bytes(), account.as_bytes(), device.as_bytes()],
+        )?;
     }
     Ok(devices.iter().any(|device| !known.contains(device)))
 }
 
 /// Deletes foreign devices that are no longer in the room.
-pub(crate) async fn retain_present(
-    db: &mut SqliteConnection,
-    room: &RoomId,
-    present: &[DeviceId],
-) -> Result<(), VaultError> {
-    let rows = sql::query("SELECT device FROM foreign_devices WHERE room = ?")
-        .bind(room.as_bytes().as_slice())
-        .fetch_all(&mut *db)
-        .await?;
-    for row in &rows {
-        let device = id(row, "device", DeviceId::from_slice)?;
+pub(crate) fn retain_present(db: &Connection, room: &RoomId, present: &[DeviceId]) -> Result<(), VaultError> {
+    let devices =
+        db.all("SELECT device FROM foreign_devices WHERE room = ?", params![room.as_bytes()], |row| {
+            id(row, "device", DeviceId::from_slice)
+        })?;
+    for device in devices {
         if !present.contains(&device) {
-            sql::query("DELETE FROM foreign_devices WHERE room = ? AND device = ?")
-                .bind(room.as_bytes().as_slice())
-                .bind(device.as_bytes().as_slice())
-                .execute(&mut *db)
-                .await?;
+            db.run(
+                "DELETE FROM foreign_devices WHERE room = ? AND device = ?",
+                params![room.as_bytes(), device.as_bytes()],
+            )?;
         }
     }
     Ok(())
 }
 
 /// Checks whether there is a foreign device in a room.
-pub(crate) async fn has_any(db: &mut SqliteConnection, room: &RoomId) -> Result<bool, VaultError> {
-    Ok(sql::query_scalar("SELECT EXISTS (SELECT 1 FROM foreign_devices WHERE room = ?)")
-        .bind(room.as_bytes().as_slice())
-        .fetch_one(db)
-        .await?)
+pub(crate) fn has_any(db: &Connection, room: &RoomId) -> Result<bool, VaultError> {
+    db.one("SELECT EXISTS (SELECT 1 FROM foreign_devices WHERE room = ?)", params![room.as_bytes()], first)
 }
 
 /// Sets the reason of messages that wait because of a foreign device.
-pub(crate) async fn explain(db: &mut SqliteConnection, reason: &str) -> Result<(), VaultError> {
-    sql::query(
+pub(crate) fn explain(db: &Connection, reason: &str) -> Result<(), VaultError> {
+    db.run(
         "UPDATE messages SET reason = ?1 WHERE state = 'queued' AND reason IS NOT ?1
-             AND local IN (SELECT local FROM intents) AND room IN (SELECT room FROM foreign_devices)",
-    )
-    .bind(reason)
-    .execute(db)
-    .await?;
+         AND local IN (SELECT local FROM intents) AND room IN (SELECT room FROM foreign_devices)",
+        params![reason],
+    )?;
     Ok(())
 }
 
 /// Queues a room for a comparison of its devices with their accounts.
-pub(crate) async fn check_later(db: &mut SqliteConnection, room: &RoomId) -> Result<(), VaultError> {
-    sql::query("INSERT INTO unchecked_rooms (room) VALUES (?) ON CONFLICT DO NOTHING")
-        .bind(room.as_bytes().as_slice())
-        .execute(db)
-        .await?;
+pub(crate) fn check_later(db: &Connection, room: &RoomId) -> Result<(), VaultError> {
+    db.run("INSERT INTO unchecked_rooms (room) VALUES (?) ON CONFLICT DO NOTHING", params![room.as_bytes()])?;
     Ok(())
 }
 
 /// Returns a room that is queued for this comparison.
-pub(crate) async fn unchecked(db: &mut SqliteConnection) -> Result<Option<RoomId>, VaultError> {
-    let row = sql::query("SELECT room FROM unchecked_rooms LIMIT 1").fetch_optional(db).await?;
-    row.map(|row| id(&row, "room", RoomId::from_slice)).transpose()
+pub(crate) fn unchecked(db: &Connection) -> Result<Option<RoomId>, VaultError> {
+    db.optional("SELECT room FROM unchecked_rooms LIMIT 1", &[], |row| id(row, "room", RoomId::from_slice))
 }
 
 /// Removes a room from this queue.
-pub(crate) async fn checked(db: &mut SqliteConnection, room: &RoomId) -> Result<(), VaultError> {
-    sql::query("DELETE FROM unchecked_rooms WHERE room = ?")
-        .bind(room.as_bytes().as_slice())
-        .execute(db)
-        .await?;
+pub(crate) fn checked(db: &Connection, room: &RoomId) -> Result<(), VaultError> {
+    db.run("DELETE FROM unchecked_rooms WHERE room = ?", params![room.as_bytes()])?;
     Ok(())
 }

@@ -2,12 +2,13 @@
 
 use posthouse_crypto::{Account, SealSecret, event_hash};
 use posthouse_spec::{ChainSeq, EventHash, Millis, RoomId};
+use rusqlite::{Connection, Row, params};
 use zeroize::Zeroizing;
 
 use crate::error::VaultError;
 use crate::vault::account::records;
 use crate::vault::db::columns::{id, int, number, optional_id, optional_number};
-use crate::vault::db::sql::{self, SqliteConnection, SqliteRow};
+use crate::vault::db::sql::{Sql as _, first};
 
 /// Maximum number of revoked links that are kept, so that applicants who follow them get an answer.
 const MAX_REVOKED: u64 = 128;
@@ -58,7 +59,7 @@ macro_rules! select {
     };
 }
 
-fn read(row: &SqliteRow) -> Result<LinkRow, VaultError> {
+fn read(row: &Row<'_>) -> Result<LinkRow, VaultError> {
     let secret = id(row, "secret", |bytes| <[u8; 32]>::try_from(bytes).ok().map(Zeroizing::new))?;
     Ok(LinkRow {
         id: number(row, "id")?,
@@ -69,7 +70,7 @@ fn read(row: &SqliteRow) -> Result<LinkRow, VaultError> {
         used: number(row, "admissions")?,
         expires: optional_number(row, "expires")?.map(Millis),
         revoked: number(row, "revoked")? == 1,
-        record: row.try_get("record")?,
+        record: row.get("record")?,
         is_adopted: number(row, "adopted")? == 1,
         is_doubted: number(row, "doubted")? == 1,
         head: optional_id(row, "head", EventHash::from_slice)?,
@@ -77,108 +78,79 @@ fn read(row: &SqliteRow) -> Result<LinkRow, VaultError> {
 }
 
 /// Stores a link, and returns its id. The id in `link` is ignored.
-pub(crate) async fn insert(
-    db: &mut SqliteConnection,
-    link: &LinkRow,
-    now: Millis,
-) -> Result<u64, VaultError> {
-    let row = sql::query(
+pub(crate) fn insert(db: &Connection, link: &LinkRow, now: Millis) -> Result<u64, VaultError> {
+    db.one(
         "INSERT INTO invite_links (room, secret, approve, uses, expires, created, head, record, adopted)
          VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?) RETURNING id",
+        params![
+            link.room.as_bytes(),
+            link.secret.to_bytes().as_slice(),
+            link.approve,
+            link.uses.map(int),
+            link.expires.map(|expires| int(expires.0)),
+            int(now.0),
+            link.head.as_ref().map(|head| head.as_bytes().as_slice()),
+            &link.record,
+            link.is_adopted,
+        ],
+        |row| number(row, "id"),
     )
-    .bind(link.room.as_bytes().as_slice())
-    .bind(link.secret.to_bytes().as_slice())
-    .bind(link.approve)
-    .bind(link.uses.map(int))
-    .bind(link.expires.map(|expires| int(expires.0)))
-    .bind(int(now.0))
-    .bind(link.head.as_ref().map(|head| head.as_bytes().as_slice()))
-    .bind(&link.record)
-    .bind(link.is_adopted)
-    .fetch_one(db)
-    .await?;
-    number(&row, "id")
 }
 
 /// Returns all links, newest first.
-pub(crate) async fn all(db: &mut SqliteConnection) -> Result<Vec<LinkRow>, VaultError> {
-    let rows = sql::query(select!("ORDER BY id DESC")).fetch_all(db).await?;
-    rows.iter().map(read).collect()
+pub(crate) fn all(db: &Connection) -> Result<Vec<LinkRow>, VaultError> {
+    db.all(select!("ORDER BY id DESC"), &[], read)
 }
 
-pub(crate) async fn by_id(db: &mut SqliteConnection, link: u64) -> Result<Option<LinkRow>, VaultError> {
-    sql::query(select!("WHERE id = ?"))
-        .bind(int(link))
-        .fetch_optional(db)
-        .await?
-        .map(|row| read(&row))
-        .transpose()
+pub(crate) fn by_id(db: &Connection, link: u64) -> Result<Option<LinkRow>, VaultError> {
+    db.optional(select!("WHERE id = ?"), params![int(link)], read)
 }
 
-pub(crate) async fn by_record(
-    db: &mut SqliteConnection,
-    record: &str,
-) -> Result<Option<LinkRow>, VaultError> {
-    sql::query(select!("WHERE record = ?"))
-        .bind(record)
-        .fetch_optional(db)
-        .await?
-        .as_ref()
-        .map(read)
-        .transpose()
+pub(crate) fn by_record(db: &Connection, record: &str) -> Result<Option<LinkRow>, VaultError> {
+    db.optional(select!("WHERE record = ?"), params![record], read)
 }
 
 /// Sets [`LinkRow::is_doubted`] for a link, or for all.
-pub(crate) async fn set_doubted(
-    db: &mut SqliteConnection,
-    link: Option<u64>,
-    is_doubted: bool,
-) -> Result<(), VaultError> {
-    let query = sql::query("UPDATE invite_links SET doubted = ? WHERE id = coalesce(?, id)");
-    query.bind(is_doubted).bind(link.map(int)).execute(db).await?;
+pub(crate) fn set_doubted(db: &Connection, link: Option<u64>, is_doubted: bool) -> Result<(), VaultError> {
+    db.run(
+        "UPDATE invite_links SET doubted = ? WHERE id = coalesce(?, id)",
+        params![is_doubted, link.map(int)],
+    )?;
     Ok(())
 }
 
 /// Revokes a link, on all devices.
-pub(crate) async fn revoke(db: &mut SqliteConnection, link: u64, now: Millis) -> Result<(), VaultError> {
-    let query = sql::query_scalar("UPDATE invite_links SET revoked = 1 WHERE id = ? RETURNING record");
-    let record: Option<String> = query.bind(int(link)).fetch_optional(&mut *db).await?;
+pub(crate) fn revoke(db: &Connection, link: u64, now: Millis) -> Result<(), VaultError> {
+    let record: Option<String> = db.optional(
+        "UPDATE invite_links SET revoked = 1 WHERE id = ? RETURNING record",
+        params![int(link)],
+        first,
+    )?;
     let Some(record) = record else { return Ok(()) };
-    records::clear(db, &record, now).await?;
-    sql::query(
+    records::clear(db, &record, now)?;
+    db.run(
         "DELETE FROM invite_links WHERE revoked = 1 AND listed IS NULL AND id <=
          (SELECT id FROM invite_links WHERE revoked = 1 ORDER BY id DESC LIMIT 1 OFFSET ?)",
-    )
-    .bind(int(MAX_REVOKED))
-    .execute(db)
-    .await?;
+        params![int(MAX_REVOKED)],
+    )?;
     Ok(())
 }
 
 /// Lets the sync send the listed groups to the directory again, because it may lack them or know them by a former room.
-pub(crate) async fn list_again(db: &mut SqliteConnection, chat: Option<&RoomId>) -> Result<(), VaultError> {
+pub(crate) fn list_again(db: &Connection, chat: Option<&RoomId>) -> Result<(), VaultError> {
     let statement = "UPDATE invite_links SET listed = x'' WHERE listed IS NOT NULL
         AND (?1 IS NULL OR room IN (SELECT room FROM rooms WHERE coalesce(chat, room) = ?1))";
-    sql::query(statement).bind(chat.map(|chat| chat.as_bytes().as_slice())).execute(db).await?;
+    db.run(statement, params![chat.map(|chat| chat.as_bytes().as_slice())])?;
     Ok(())
 }
 
 /// Returns the links that are in the directory, each with what the relay has of it.
-pub(crate) async fn listed(db: &mut SqliteConnection) -> Result<Vec<(LinkRow, Vec<u8>)>, VaultError> {
-    let rows = sql::query(select!("WHERE listed IS NOT NULL ORDER BY id")).fetch_all(db).await?;
-    rows.iter().map(|row| Ok((read(row)?, row.try_get("listed")?))).collect()
+pub(crate) fn listed(db: &Connection) -> Result<Vec<(LinkRow, Vec<u8>)>, VaultError> {
+    db.all(select!("WHERE listed IS NOT NULL ORDER BY id"), &[], |row| Ok((read(row)?, row.get("listed")?)))
 }
 
 /// Stores what the directory has of a link, or that it is not there.
-pub(crate) async fn set_listed(
-    db: &mut SqliteConnection,
-    link: u64,
-    listed: Option<Vec<u8>>,
-) -> Result<(), VaultError> {
-    sql::query("UPDATE invite_links SET listed = ? WHERE id = ?")
-        .bind(listed)
-        .bind(int(link))
-        .execute(db)
-        .await?;
+pub(crate) fn set_listed(db: &Connection, link: u64, listed: Option<Vec<u8>>) -> Result<(), VaultError> {
+    db.run("UPDATE invite_links SET listed = ? WHERE id = ?", params![listed, int(link)])?;
     Ok(())
 }

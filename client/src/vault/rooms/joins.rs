@@ -5,12 +5,13 @@ use posthouse_spec::card::JoinOutcome;
 use posthouse_spec::client::delivery::WelcomeDelivery;
 use posthouse_spec::invite_link::{InviteLink, LinkTag};
 use posthouse_spec::{Alias, Millis, RoomId, SealKey};
+use rusqlite::{Connection, Row, params};
 use zeroize::Zeroizing;
 
 use crate::error::VaultError;
 use crate::model::invite_link::{Join, JoinState};
 use crate::vault::db::columns::{enum_by_name, id, int, name, number, optional_id, optional_number};
-use crate::vault::db::sql::{self, SqliteConnection, SqliteRow};
+use crate::vault::db::sql::Sql as _;
 
 pub(crate) struct JoinRow {
     /// Public key of the link.
@@ -57,7 +58,7 @@ impl JoinRow {
     }
 }
 
-fn read(row: &SqliteRow) -> Result<JoinRow, VaultError> {
+fn read(row: &Row<'_>) -> Result<JoinRow, VaultError> {
     let secret = id(row, "secret", |bytes| <[u8; 32]>::try_from(bytes).ok().map(Zeroizing::new))?;
     Ok(JoinRow {
         link: id(row, "link", SealKey::from_slice)?,
@@ -68,63 +69,50 @@ fn read(row: &SqliteRow) -> Result<JoinRow, VaultError> {
         again: Millis(number(row, "again")?),
         state: enum_by_name(row, "state", JoinState::from_name)?,
         outcome: optional_number(row, "outcome")?.and_then(JoinOutcome::from_code),
-        reason: row.try_get("reason")?,
+        reason: row.get("reason")?,
         room: optional_id(row, "room", RoomId::from_slice)?,
     })
 }
 
-pub(crate) async fn put(db: &mut SqliteConnection, join: &JoinRow) -> Result<(), VaultError> {
-    sql::query(
+pub(crate) fn put(db: &Connection, join: &JoinRow) -> Result<(), VaultError> {
+    db.run(
         "INSERT OR REPLACE INTO joins (link, maker, tag, secret, asked, again, state, outcome, reason, room)
          VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
-    )
-    .bind(join.link.as_bytes().as_slice())
-    .bind(join.maker.to_string())
-    .bind(join.tag.as_slice())
-    .bind(join.secret.to_bytes().as_slice())
-    .bind(int(join.asked.0))
-    .bind(int(join.again.0))
-    .bind(join.state.name())
-    .bind(join.outcome.map(|outcome| int(outcome.code())))
-    .bind(join.reason.as_deref())
-    .bind(join.room.as_ref().map(|room| room.as_bytes().as_slice()))
-    .execute(db)
-    .await?;
+        params![
+            join.link.as_bytes(),
+            join.maker.to_string(),
+            join.tag.as_slice(),
+            join.secret.to_bytes().as_slice(),
+            int(join.asked.0),
+            int(join.again.0),
+            join.state.name(),
+            join.outcome.map(|outcome| int(outcome.code())),
+            join.reason.as_deref(),
+            join.room.as_ref().map(|room| room.as_bytes().as_slice()),
+        ],
+    )?;
     Ok(())
 }
 
 /// Returns the state of a link that was followed.
-pub(crate) async fn find(db: &mut SqliteConnection, link: &SealKey) -> Result<Option<JoinRow>, VaultError> {
-    sql::query("SELECT * FROM joins WHERE link = ?")
-        .bind(link.as_bytes().as_slice())
-        .fetch_optional(db)
-        .await?
-        .map(|row| read(&row))
-        .transpose()
+pub(crate) fn find(db: &Connection, link: &SealKey) -> Result<Option<JoinRow>, VaultError> {
+    db.optional("SELECT * FROM joins WHERE link = ?", params![link.as_bytes()], read)
 }
 
 /// Returns all links for which an answer or an invitation may still arrive.
-pub(crate) async fn open(db: &mut SqliteConnection) -> Result<Vec<JoinRow>, VaultError> {
-    let rows =
-        sql::query("SELECT * FROM joins WHERE state IN ('asking', 'waiting', 'admitted') ORDER BY asked")
-            .fetch_all(db)
-            .await?;
-    rows.iter().map(read).collect()
+pub(crate) fn open(db: &Connection) -> Result<Vec<JoinRow>, VaultError> {
+    db.all("SELECT * FROM joins WHERE state IN ('asking', 'waiting', 'admitted') ORDER BY asked", &[], read)
 }
 
 /// Returns the open link through which this account has asked for an invitation. The link may name an earlier room of the group.
-pub(crate) async fn asked_for(
-    db: &mut SqliteConnection,
-    welcome: &WelcomeDelivery,
-) -> Result<Option<JoinRow>, VaultError> {
+pub(crate) fn asked_for(db: &Connection, welcome: &WelcomeDelivery) -> Result<Option<JoinRow>, VaultError> {
     let Ok(claim) = welcome.claim.peek() else { return Ok(None) };
     let earlier = claim
         .continues
         .filter(|continues| continues.room == welcome.room)
         .and_then(|continues| continues.ancestors);
     let rooms = [earlier.as_deref().unwrap_or_default(), &[welcome.room]].concat();
-    Ok(open(db)
-        .await?
+    Ok(open(db)?
         .into_iter()
         .rfind(|join| rooms.iter().any(|room| link_tag(&claim.claimant, room) == join.tag)))
 }

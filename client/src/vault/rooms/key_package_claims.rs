@@ -4,10 +4,11 @@
 use posthouse_spec::account::{ClaimedKeyPackages, KeyClaim};
 use posthouse_spec::cbor::Cbor as _;
 use posthouse_spec::{AccountId, Millis, RoomId, Signed};
+use rusqlite::{Connection, Row, params};
 
 use crate::error::VaultError;
-use crate::vault::db::columns::{cbor, int, number};
-use crate::vault::db::sql::{self, SqliteConnection};
+use crate::vault::db::columns::{cbor, int, number, optional_bytes};
+use crate::vault::db::sql::Sql as _;
 
 pub(crate) struct ClaimRow {
     pub(crate) claim: Signed<KeyClaim>,
@@ -22,71 +23,57 @@ fn key(room: Option<&RoomId>) -> &[u8] {
 }
 
 /// Returns the claim for a room and an account.
-pub(crate) async fn find(
-    db: &mut SqliteConnection,
+pub(crate) fn find(
+    db: &Connection,
     room: Option<&RoomId>,
     account: &AccountId,
 ) -> Result<Option<ClaimRow>, VaultError> {
-    let row = sql::query("SELECT * FROM claims WHERE room = ? AND account = ?")
-        .bind(key(room))
-        .bind(account.as_bytes().as_slice())
-        .fetch_optional(db)
-        .await?;
-    let Some(row) = row else { return Ok(None) };
-    let packages = match row.try_get::<Option<&[u8]>, _>("packages")? {
-        Some(_) => Some(cbor(&row, "packages")?),
-        None => None,
+    let read = |row: &Row<'_>| {
+        let packages = match optional_bytes(row, "packages")? {
+            Some(_) => Some(cbor(row, "packages")?),
+            None => None,
+        };
+        Ok(ClaimRow { claim: cbor(row, "claim")?, made: Millis(number(row, "claimed")?), packages })
     };
-    Ok(Some(ClaimRow { claim: cbor(&row, "claim")?, made: Millis(number(&row, "claimed")?), packages }))
+    db.optional(
+        "SELECT * FROM claims WHERE room = ? AND account = ?",
+        params![key(room), account.as_bytes()],
+        read,
+    )
 }
 
 /// Stores a claim before it is sent.
-pub(crate) async fn put(
-    db: &mut SqliteConnection,
+pub(crate) fn put(
+    db: &Connection,
     room: Option<&RoomId>,
     account: &AccountId,
     claim: &Signed<KeyClaim>,
     now: Millis,
 ) -> Result<(), VaultError> {
-    sql::query(
+    db.run(
         "INSERT INTO claims (room, account, claim, claimed) VALUES (?, ?, ?, ?)
          ON CONFLICT (room, account) DO UPDATE SET claim = excluded.claim, claimed = excluded.claimed, packages = NULL",
-    )
-    .bind(key(room))
-    .bind(account.as_bytes().as_slice())
-    .bind(claim.to_cbor())
-    .bind(int(now.0))
-    .execute(db)
-    .await?;
+        params![key(room), account.as_bytes(), claim.to_cbor(), int(now.0)],
+    )?;
     Ok(())
 }
 
 /// Stores the answer to a claim.
-pub(crate) async fn set_packages(
-    db: &mut SqliteConnection,
+pub(crate) fn set_packages(
+    db: &Connection,
     room: Option<&RoomId>,
     account: &AccountId,
     packages: &ClaimedKeyPackages,
 ) -> Result<(), VaultError> {
-    sql::query("UPDATE claims SET packages = ? WHERE room = ? AND account = ?")
-        .bind(packages.to_cbor())
-        .bind(key(room))
-        .bind(account.as_bytes().as_slice())
-        .execute(db)
-        .await?;
+    db.run(
+        "UPDATE claims SET packages = ? WHERE room = ? AND account = ?",
+        params![packages.to_cbor(), key(room), account.as_bytes()],
+    )?;
     Ok(())
 }
 
 /// Deletes a claim whose key packages were used or are useless. The next attempt makes a new one.
-pub(crate) async fn remove(
-    db: &mut SqliteConnection,
-    room: Option<&RoomId>,
-    account: &AccountId,
-) -> Result<(), VaultError> {
-    sql::query("DELETE FROM claims WHERE room = ? AND account = ?")
-        .bind(key(room))
-        .bind(account.as_bytes().as_slice())
-        .execute(db)
-        .await?;
+pub(crate) fn remove(db: &Connection, room: Option<&RoomId>, account: &AccountId) -> Result<(), VaultError> {
+    db.run("DELETE FROM claims WHERE room = ? AND account = ?", params![key(room), account.as_bytes()])?;
     Ok(())
 }

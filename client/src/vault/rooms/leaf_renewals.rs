@@ -1,36 +1,32 @@
 //! Table of the times at which this device renews its leaf in rooms that it has joined.
 
 use posthouse_spec::{Millis, RoomId};
+use rusqlite::{Connection, params};
 
 use crate::error::VaultError;
 use crate::vault::db::columns::int;
-use crate::vault::db::sql::{self, SqliteConnection};
+use crate::vault::db::sql::{Sql as _, first};
 
 /// Sets the time of the renewal.
-pub(crate) async fn put(db: &mut SqliteConnection, room: &RoomId, due: Millis) -> Result<(), VaultError> {
-    sql::query("INSERT OR REPLACE INTO renewals (room, due) VALUES (?, ?)")
-        .bind(room.as_bytes().as_slice())
-        .bind(int(due.0))
-        .execute(db)
-        .await?;
+pub(crate) fn put(db: &Connection, room: &RoomId, due: Millis) -> Result<(), VaultError> {
+    db.run(
+        "INSERT OR REPLACE INTO renewals (room, due) VALUES (?, ?)",
+        params![room.as_bytes(), int(due.0)],
+    )?;
     Ok(())
 }
 
 /// Checks whether the leaf is to be renewed now.
-pub(crate) async fn is_due(
-    db: &mut SqliteConnection,
-    room: &RoomId,
-    now: Millis,
-) -> Result<bool, VaultError> {
-    Ok(sql::query_scalar("SELECT EXISTS (SELECT 1 FROM renewals WHERE room = ? AND due <= ?)")
-        .bind(room.as_bytes().as_slice())
-        .bind(int(now.0))
-        .fetch_one(db)
-        .await?)
+pub(crate) fn is_due(db: &Connection, room: &RoomId, now: Millis) -> Result<bool, VaultError> {
+    db.one(
+        "SELECT EXISTS (SELECT 1 FROM renewals WHERE room = ? AND due <= ?)",
+        params![room.as_bytes(), int(now.0)],
+        first,
+    )
 }
 
 /// Deletes the plan, because the leaf is renewed or cannot be.
-pub(crate) async fn remove(db: &mut SqliteConnection, room: &RoomId) -> Result<(), VaultError> {
-    sql::query("DELETE FROM renewals WHERE room = ?").bind(room.as_bytes().as_slice()).execute(db).await?;
+pub(crate) fn remove(db: &Connection, room: &RoomId) -> Result<(), VaultError> {
+    db.run("DELETE FROM renewals WHERE room = ?", params![room.as_bytes()])?;
     Ok(())
 }

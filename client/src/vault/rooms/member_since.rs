@@ -1,47 +1,41 @@
 //! When this account became a member of a group. These are [records], so that later devices and backups know it too.
 
 use posthouse_spec::{Millis, RoomId};
+use rusqlite::Connection;
 
 use super::room::RoomRow;
 use super::successors;
 use crate::error::VaultError;
 use crate::vault::account::records;
-use crate::vault::db::sql::SqliteConnection;
 
 /// Stores the hub's time of an invitation that has made the account a member, unless a later one is known.
-pub(crate) async fn put(
-    db: &mut SqliteConnection,
-    room: &RoomId,
-    time: Millis,
-    now: Millis,
-) -> Result<(), VaultError> {
-    records::raise(db, &format!("admitted/{room}"), time.0, now).await
+pub(crate) fn put(db: &Connection, room: &RoomId, time: Millis, now: Millis) -> Result<(), VaultError> {
+    records::raise(db, &format!("admitted/{room}"), time.0, now)
 }
 
 /// Returns the time of the last admission to any room of a group, or 0 if none is known.
-pub(crate) async fn last(db: &mut SqliteConnection, room: &RoomRow) -> Result<Millis, VaultError> {
-    let current = of_room(db, &room.current).await?.unwrap_or(Millis(0));
-    Ok(current.max(last_former(db, room).await?))
+pub(crate) fn last(db: &Connection, room: &RoomRow) -> Result<Millis, VaultError> {
+    let current = of_room(db, &room.current)?.unwrap_or(Millis(0));
+    Ok(current.max(last_former(db, room)?))
 }
 
 /// Does the same as [`last`] without the current room.
-pub(crate) async fn last_former(db: &mut SqliteConnection, room: &RoomRow) -> Result<Millis, VaultError> {
+pub(crate) fn last_former(db: &Connection, room: &RoomRow) -> Result<Millis, VaultError> {
     let mut last = None;
     for former in
-        [successors::former_rooms(db, &room.chat).await?, successors::followed_from(db, &room.current).await?]
-            .concat()
+        [successors::former_rooms(db, &room.chat)?, successors::followed_from(db, &room.current)?].concat()
     {
-        last = last.max(of_room(db, &former).await?);
+        last = last.max(of_room(db, &former)?);
     }
     Ok(last.unwrap_or(Millis(0)))
 }
 
 /// Checks whether the account's last admission was to this room, which must be the current one.
-pub(crate) async fn is_latest(db: &mut SqliteConnection, room: &RoomRow) -> Result<bool, VaultError> {
-    Ok(of_room(db, &room.room).await? > Some(last_former(db, room).await?))
+pub(crate) fn is_latest(db: &Connection, room: &RoomRow) -> Result<bool, VaultError> {
+    Ok(of_room(db, &room.room)? > Some(last_former(db, room)?))
 }
 
-pub(crate) async fn of_room(db: &mut SqliteConnection, room: &RoomId) -> Result<Option<Millis>, VaultError> {
-    let record = records::find(db, &format!("admitted/{room}")).await?;
+pub(crate) fn of_room(db: &Connection, room: &RoomId) -> Result<Option<Millis>, VaultError> {
+    let record = records::find(db, &format!("admitted/{room}"))?;
     Ok(record.and_then(|record| record.value?.parse().ok()).map(Millis))
 }

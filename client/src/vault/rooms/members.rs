@@ -6,10 +6,11 @@ use std::collections::BTreeSet;
 use posthouse_spec::cbor::Cbor as _;
 use posthouse_spec::room::{LeaveClaim, Role};
 use posthouse_spec::{AccountId, Alias, DeviceId, Domain, Epoch, Millis, RoomId, Signed};
+use rusqlite::{Connection, Row, params};
 
 use crate::error::VaultError;
 use crate::vault::db::columns::{cbor, code, id, int, name, number, optional_name};
-use crate::vault::db::sql::{self, SqliteConnection, SqliteRow};
+use crate::vault::db::sql::{Sql as _, first};
 
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct MemberRow {
@@ -37,7 +38,7 @@ pub(crate) struct ListedMember {
     pub(crate) reason: Option<String>,
 }
 
-fn read(row: &SqliteRow) -> Result<MemberRow, VaultError> {
+fn read(row: &Row<'_>) -> Result<MemberRow, VaultError> {
     Ok(MemberRow {
         account: id(row, "account", AccountId::from_slice)?,
         role: code(row, "role", Role::from_code)?,
@@ -47,40 +48,35 @@ fn read(row: &SqliteRow) -> Result<MemberRow, VaultError> {
 }
 
 /// Stores the current members of a room.
-pub(crate) async fn replace(
-    db: &mut SqliteConnection,
-    room: &RoomId,
-    members: &[MemberRow],
-) -> Result<(), VaultError> {
-    sql::query("DELETE FROM members WHERE room = ?")
-        .bind(room.as_bytes().as_slice())
-        .execute(&mut *db)
-        .await?;
+pub(crate) fn replace(db: &Connection, room: &RoomId, members: &[MemberRow]) -> Result<(), VaultError> {
+    db.run("DELETE FROM members WHERE room = ?", params![room.as_bytes()])?;
     for member in members {
-        sql::query("INSERT INTO members (room, account, role, home, devices) VALUES (?, ?, ?, ?, ?)")
-            .bind(room.as_bytes().as_slice())
-            .bind(member.account.as_bytes().as_slice())
-            .bind(int(member.role.code()))
-            .bind(member.home.as_str())
-            .bind(int(member.devices))
-            .execute(&mut *db)
-            .await?;
+        db.run(
+            "INSERT INTO members (room, account, role, home, devices) VALUES (?, ?, ?, ?, ?)",
+            params![
+                room.as_bytes(),
+                member.account.as_bytes(),
+                int(member.role.code()),
+                member.home.as_str(),
+                int(member.devices),
+            ],
+        )?;
     }
     Ok(())
 }
 
 /// Returns the members of a room, those with the highest roles first.
-pub(crate) async fn list(db: &mut SqliteConnection, room: &RoomId) -> Result<Vec<ListedMember>, VaultError> {
-    select(db, room, None).await
+pub(crate) fn list(db: &Connection, room: &RoomId) -> Result<Vec<ListedMember>, VaultError> {
+    select(db, room, None)
 }
 
 /// Returns the members of a room, and those who are awaited in the group `chat`. These have no devices and no role.
-pub(crate) async fn select(
-    db: &mut SqliteConnection,
+pub(crate) fn select(
+    db: &Connection,
     room: &RoomId,
     chat: Option<&RoomId>,
 ) -> Result<Vec<ListedMember>, VaultError> {
-    let rows = sql::query(
+    db.all(
         "SELECT m.*, c.alias AS alias, w.reason AS why, l.account IS NOT NULL AS leaving,
              (SELECT json_extract(value, '$') FROM records WHERE name = 'name/' || lower(hex(m.account))) AS given_name,
              (SELECT name FROM colleagues WHERE account = m.account) AS listed_name,
@@ -90,197 +86,165 @@ pub(crate) async fn select(
          LEFT JOIN contacts c ON c.account = m.account
          LEFT JOIN wanted_chains w ON w.account = m.account AND w.home = m.home
          LEFT JOIN leavings l ON l.room = m.room AND l.account = m.account
-         ORDER BY m.role DESC, c.alias IS NULL, c.alias, m.account",).bind(room.as_bytes().as_slice()).bind(chat.map(|chat| chat.as_bytes().as_slice())).bind(int(Role::Member.code()))
-    .fetch_all(db)
-    .await?;
-    rows.iter()
-        .map(|row| {
+         ORDER BY m.role DESC, c.alias IS NULL, c.alias, m.account",
+        params![room.as_bytes(), chat.map(|chat| chat.as_bytes().as_slice()), int(Role::Member.code())],
+        |row| {
             Ok(ListedMember {
                 row: read(row)?,
                 alias: optional_name(row, "alias")?,
-                given_name: row.try_get("given_name")?,
-                listed_name: row.try_get("listed_name")?,
-                chosen_name: row.try_get("chosen_name")?,
+                given_name: row.get("given_name")?,
+                listed_name: row.get("listed_name")?,
+                chosen_name: row.get("chosen_name")?,
                 leaving: number(row, "leaving")? == 1,
-                reason: row.try_get("why")?,
+                reason: row.get("why")?,
             })
-        })
-        .collect()
+        },
+    )
 }
 
 /// Returns the relays of the people who have a message.
-pub(crate) async fn relays_with(
-    db: &mut SqliteConnection,
-    local: u64,
-) -> Result<BTreeSet<Domain>, VaultError> {
-    let rows = sql::query(
+pub(crate) fn relays_with(db: &Connection, local: u64) -> Result<BTreeSet<Domain>, VaultError> {
+    db.collect(
         "SELECT home FROM members WHERE room IN (SELECT room FROM rooms WHERE conversation =
-             (SELECT conversation FROM messages JOIN rooms USING (room) WHERE local = ? AND account IS NOT NULL)) GROUP BY home",
+         (SELECT conversation FROM messages JOIN rooms USING (room) WHERE local = ? AND account IS NOT NULL)) GROUP BY home",
+        params![int(local)],
+        |row| name(row, "home"),
     )
-    .bind(int(local))
-    .fetch_all(db)
-    .await?;
-    rows.iter().map(|row| name(row, "home")).collect()
 }
 
 /// Returns the active current rooms with an account.
-pub(crate) async fn rooms_of(
-    db: &mut SqliteConnection,
-    account: &AccountId,
-) -> Result<Vec<RoomId>, VaultError> {
-    let rows = sql::query(
+pub(crate) fn rooms_of(db: &Connection, account: &AccountId) -> Result<Vec<RoomId>, VaultError> {
+    db.all(
         "SELECT m.room AS room FROM members m JOIN rooms r ON r.room = m.room AND r.state = 'active' WHERE m.account = ? AND r.current IS NULL",
+        params![account.as_bytes()],
+        |row| id(row, "room", RoomId::from_slice),
     )
-    .bind(account.as_bytes().as_slice())
-    .fetch_all(db)
-    .await?;
-    rows.iter().map(|row| id(row, "room", RoomId::from_slice)).collect()
 }
 
 /// Returns the former rooms of groups that list an account.
-pub(crate) async fn former_rooms_of(
-    db: &mut SqliteConnection,
-    account: &AccountId,
-) -> Result<Vec<RoomId>, VaultError> {
-    let rows = sql::query(
+pub(crate) fn former_rooms_of(db: &Connection, account: &AccountId) -> Result<Vec<RoomId>, VaultError> {
+    db.all(
         "SELECT room FROM members CROSS JOIN rooms USING (room) WHERE account = ? AND current IS NOT NULL",
-    );
-    let rows = rows.bind(account.as_bytes().as_slice()).fetch_all(db).await?;
-    rows.iter().map(|row| id(row, "room", RoomId::from_slice)).collect()
+        params![account.as_bytes()],
+        |row| id(row, "room", RoomId::from_slice),
+    )
 }
 
 /// Returns the active current rooms with an owner who was deleted, or has left some team.
-pub(crate) async fn rooms_of_gone_owners(db: &mut SqliteConnection) -> Result<Vec<RoomId>, VaultError> {
-    let rows = sql::query("SELECT DISTINCT m.room AS room FROM (SELECT account FROM deletions UNION SELECT account FROM team_members WHERE state = 'left') g
+pub(crate) fn rooms_of_gone_owners(db: &Connection) -> Result<Vec<RoomId>, VaultError> {
+    db.all(
+        "SELECT DISTINCT m.room AS room FROM (SELECT account FROM deletions UNION SELECT account FROM team_members WHERE state = 'left') g
          CROSS JOIN members m ON m.account = g.account CROSS JOIN rooms r ON r.room = m.room
-         WHERE m.role = ? AND r.state = 'active' AND r.current IS NULL").bind(int(Role::Owner.code())).fetch_all(db).await?;
-    rows.iter().map(|row| id(row, "room", RoomId::from_slice)).collect()
+         WHERE m.role = ? AND r.state = 'active' AND r.current IS NULL",
+        params![int(Role::Owner.code())],
+        |row| id(row, "room", RoomId::from_slice),
+    )
 }
 
 /// Returns one room of each chat with an account.
-pub(crate) async fn chats_with(
-    db: &mut SqliteConnection,
-    account: &AccountId,
-) -> Result<Vec<RoomId>, VaultError> {
-    let rows = sql::query(
+pub(crate) fn chats_with(db: &Connection, account: &AccountId) -> Result<Vec<RoomId>, VaultError> {
+    db.all(
         "SELECT room, max(created) FROM rooms WHERE kind <> 4 AND current IS NULL AND state IN ('active', 'broken')
              AND (room IN (SELECT room FROM members WHERE account = ?1)
                  OR chat IN (SELECT chat FROM awaited_members WHERE account = ?1))
-         GROUP BY conversation").bind(account.as_bytes().as_slice());
-    rows.fetch_all(db).await?.iter().map(|row| id(row, "room", RoomId::from_slice)).collect()
+         GROUP BY conversation",
+        params![account.as_bytes()],
+        |row| id(row, "room", RoomId::from_slice),
+    )
 }
 
 /// Checks whether this device has invited a user of a relay to a room, and has had no sign of them there.
-pub(crate) async fn is_silent_at(
-    db: &mut SqliteConnection,
+pub(crate) fn is_silent_at(
+    db: &Connection,
     room: &RoomId,
     account: &AccountId,
     relay: &Domain,
 ) -> Result<bool, VaultError> {
-    Ok(sql::query_scalar(
+    db.one(
         "SELECT EXISTS (SELECT 1 FROM members JOIN rooms USING (room) WHERE room = ?1 AND account = ?2 AND home = ?3 AND first_epoch = 0)
-             AND NOT EXISTS (SELECT 1 FROM messages WHERE account = ?2 AND room = ?1 AND id IS NOT NULL)
-             AND NOT EXISTS (SELECT 1 FROM receipts WHERE room = ?1 AND account = ?2)").bind(room.as_bytes().as_slice()).bind(account.as_bytes().as_slice()).bind(relay.as_str()).fetch_one(db).await?)
+         AND NOT EXISTS (SELECT 1 FROM messages WHERE account = ?2 AND room = ?1 AND id IS NOT NULL)
+         AND NOT EXISTS (SELECT 1 FROM receipts WHERE room = ?1 AND account = ?2)",
+        params![room.as_bytes(), account.as_bytes(), relay.as_str()],
+        first,
+    )
 }
 
 /// Checks whether a message of an account is stored under a room's id. A member who follows a move sends one at once.
-pub(crate) async fn has_written(
-    db: &mut SqliteConnection,
-    room: &RoomId,
-    account: &AccountId,
-) -> Result<bool, VaultError> {
-    let query = sql::query_scalar(
+pub(crate) fn has_written(db: &Connection, room: &RoomId, account: &AccountId) -> Result<bool, VaultError> {
+    db.one(
         "SELECT EXISTS (SELECT 1 FROM messages WHERE room = ? AND account = ? AND id IS NOT NULL)",
-    );
-    Ok(query.bind(room.as_bytes().as_slice()).bind(account.as_bytes().as_slice()).fetch_one(db).await?)
+        params![room.as_bytes(), account.as_bytes()],
+        first,
+    )
 }
 
 /// Deletes a member.
-pub(crate) async fn remove(
-    db: &mut SqliteConnection,
-    room: &RoomId,
-    account: &AccountId,
-) -> Result<(), VaultError> {
-    sql::query("DELETE FROM members WHERE room = ? AND account = ?")
-        .bind(room.as_bytes().as_slice())
-        .bind(account.as_bytes().as_slice())
-        .execute(db)
-        .await?;
+pub(crate) fn remove(db: &Connection, room: &RoomId, account: &AccountId) -> Result<(), VaultError> {
+    db.run(
+        "DELETE FROM members WHERE room = ? AND account = ?",
+        params![room.as_bytes(), account.as_bytes()],
+    )?;
     Ok(())
 }
 
 /// Returns a member.
-pub(crate) async fn find(
-    db: &mut SqliteConnection,
+pub(crate) fn find(
+    db: &Connection,
     room: &RoomId,
     account: &AccountId,
 ) -> Result<Option<MemberRow>, VaultError> {
-    sql::query("SELECT * FROM members WHERE room = ? AND account = ?")
-        .bind(room.as_bytes().as_slice())
-        .bind(account.as_bytes().as_slice())
-        .fetch_optional(db)
-        .await?
-        .map(|row| read(&row))
-        .transpose()
+    db.optional(
+        "SELECT * FROM members WHERE room = ? AND account = ?",
+        params![room.as_bytes(), account.as_bytes()],
+        read,
+    )
 }
 
 /// Stores the devices in a room at an epoch. Devices that stay keep the epoch at which they joined.
 /// A device that was removed and added again gets the new one.
-pub(crate) async fn set_devices(
-    db: &mut SqliteConnection,
+pub(crate) fn set_devices(
+    db: &Connection,
     room: &RoomId,
     epoch: Epoch,
     devices: &[DeviceId],
 ) -> Result<(), VaultError> {
-    let rows = sql::query("SELECT device FROM stays WHERE room = ?")
-        .bind(room.as_bytes().as_slice())
-        .fetch_all(&mut *db)
-        .await?;
     let known: BTreeSet<DeviceId> =
-        rows.iter().map(|row| id(row, "device", DeviceId::from_slice)).collect::<Result<_, _>>()?;
+        db.collect("SELECT device FROM stays WHERE room = ?", params![room.as_bytes()], |row| {
+            id(row, "device", DeviceId::from_slice)
+        })?;
     let devices: BTreeSet<DeviceId> = devices.iter().copied().collect();
     let gone: Vec<DeviceId> = known.difference(&devices).copied().collect();
     for gone in gone {
-        sql::query("DELETE FROM stays WHERE room = ? AND device = ?")
-            .bind(room.as_bytes().as_slice())
-            .bind(gone.as_bytes().as_slice())
-            .execute(&mut *db)
-            .await?;
+        db.run("DELETE FROM stays WHERE room = ? AND device = ?", params![room.as_bytes(), gone.as_bytes()])?;
     }
     let new: Vec<DeviceId> = devices.difference(&known).copied().collect();
     for new in new {
-        sql::query("INSERT INTO stays (room, device, since) VALUES (?, ?, ?)")
-            .bind(room.as_bytes().as_slice())
-            .bind(new.as_bytes().as_slice())
-            .bind(int(epoch.0))
-            .execute(&mut *db)
-            .await?;
+        db.run(
+            "INSERT INTO stays (room, device, since) VALUES (?, ?, ?)",
+            params![room.as_bytes(), new.as_bytes(), int(epoch.0)],
+        )?;
     }
     Ok(())
 }
 
 /// Returns the epoch since which a device has been in a room without interruption, or `None` if it
 /// is not there.
-pub(crate) async fn device_since(
-    db: &mut SqliteConnection,
+pub(crate) fn device_since(
+    db: &Connection,
     room: &RoomId,
     device: &DeviceId,
 ) -> Result<Option<Epoch>, VaultError> {
-    let row = sql::query("SELECT since FROM stays WHERE room = ? AND device = ?")
-        .bind(room.as_bytes().as_slice())
-        .bind(device.as_bytes().as_slice())
-        .fetch_optional(db)
-        .await?;
-    row.map(|row| Ok(Epoch(number(&row, "since")?))).transpose()
+    db.optional(
+        "SELECT since FROM stays WHERE room = ? AND device = ?",
+        params![room.as_bytes(), device.as_bytes()],
+        |row| Ok(Epoch(number(row, "since")?)),
+    )
 }
 
 /// Checks whether the devices of a room are known. They are not for rooms that were joined by an
 /// early version.
-pub(crate) async fn has_devices(db: &mut SqliteConnection, room: &RoomId) -> Result<bool, VaultError> {
-    Ok(sql::query_scalar("SELECT EXISTS (SELECT 1 FROM stays WHERE room = ?)")
-        .bind(room.as_bytes().as_slice())
-        .fetch_one(db)
-        .await?)
+pub(crate) fn has_devices(db: &Connection, room: &RoomId) -> Result<bool, VaultError> {
+    db.one("SELECT EXISTS (SELECT 1 FROM stays WHERE room = ?)", params![room.as_bytes()], first)
 }
 
 /// A member who wants to leave.
@@ -294,7 +258,7 @@ pub(crate) struct Leaving {
     pub(crate) time: Millis,
 }
 
-fn read_leaving(row: &SqliteRow) -> Result<Leaving, VaultError> {
+fn read_leaving(row: &Row<'_>) -> Result<Leaving, VaultError> {
     Ok(Leaving {
         account: id(row, "account", AccountId::from_slice)?,
         claim: cbor(row, "claim")?,
@@ -304,99 +268,74 @@ fn read_leaving(row: &SqliteRow) -> Result<Leaving, VaultError> {
 }
 
 /// Stores a leave claim. It replaces an earlier one of the same member.
-pub(crate) async fn put_leaving(
-    db: &mut SqliteConnection,
-    room: &RoomId,
-    leaving: &Leaving,
-) -> Result<(), VaultError> {
-    sql::query(
+pub(crate) fn put_leaving(db: &Connection, room: &RoomId, leaving: &Leaving) -> Result<(), VaultError> {
+    db.run(
         "INSERT INTO leavings (room, account, claim, due, time) VALUES (?, ?, ?, ?, ?)
          ON CONFLICT (room, account) DO UPDATE SET claim = excluded.claim",
-    )
-    .bind(room.as_bytes().as_slice())
-    .bind(leaving.account.as_bytes().as_slice())
-    .bind(leaving.claim.to_cbor())
-    .bind(int(leaving.due.0))
-    .bind(int(leaving.time.0))
-    .execute(db)
-    .await?;
+        params![
+            room.as_bytes(),
+            leaving.account.as_bytes(),
+            leaving.claim.to_cbor(),
+            int(leaving.due.0),
+            int(leaving.time.0),
+        ],
+    )?;
     Ok(())
 }
 
 /// Returns all members who want to leave a room.
-pub(crate) async fn leaving(db: &mut SqliteConnection, room: &RoomId) -> Result<Vec<Leaving>, VaultError> {
-    let rows = sql::query("SELECT * FROM leavings WHERE room = ? ORDER BY account")
-        .bind(room.as_bytes().as_slice())
-        .fetch_all(db)
-        .await?;
-    rows.iter().map(read_leaving).collect()
+pub(crate) fn leaving(db: &Connection, room: &RoomId) -> Result<Vec<Leaving>, VaultError> {
+    db.all("SELECT * FROM leavings WHERE room = ? ORDER BY account", params![room.as_bytes()], read_leaving)
 }
 
 /// Delays the removal of leaving members.
-pub(crate) async fn delay_leaving(
-    db: &mut SqliteConnection,
-    room: &RoomId,
-    due: Millis,
-) -> Result<(), VaultError> {
-    sql::query("UPDATE leavings SET due = max(due, ?) WHERE room = ?")
-        .bind(int(due.0))
-        .bind(room.as_bytes().as_slice())
-        .execute(db)
-        .await?;
+pub(crate) fn delay_leaving(db: &Connection, room: &RoomId, due: Millis) -> Result<(), VaultError> {
+    db.run("UPDATE leavings SET due = max(due, ?) WHERE room = ?", params![int(due.0), room.as_bytes()])?;
     Ok(())
 }
 
 /// Deletes the claim of a member who has left, or whose claim is invalid.
-pub(crate) async fn remove_leaving(
-    db: &mut SqliteConnection,
-    room: &RoomId,
-    account: &AccountId,
-) -> Result<(), VaultError> {
-    sql::query("DELETE FROM leavings WHERE room = ? AND account = ?")
-        .bind(room.as_bytes().as_slice())
-        .bind(account.as_bytes().as_slice())
-        .execute(db)
-        .await?;
+pub(crate) fn remove_leaving(db: &Connection, room: &RoomId, account: &AccountId) -> Result<(), VaultError> {
+    db.run(
+        "DELETE FROM leavings WHERE room = ? AND account = ?",
+        params![room.as_bytes(), account.as_bytes()],
+    )?;
     Ok(())
 }
 
 /// Deletes all leave claims of a room.
-pub(crate) async fn clear_leaving(db: &mut SqliteConnection, room: &RoomId) -> Result<(), VaultError> {
-    sql::query("DELETE FROM leavings WHERE room = ?").bind(room.as_bytes().as_slice()).execute(db).await?;
+pub(crate) fn clear_leaving(db: &Connection, room: &RoomId) -> Result<(), VaultError> {
+    db.run("DELETE FROM leavings WHERE room = ?", params![room.as_bytes()])?;
     Ok(())
 }
 
 /// Returns the devices that have been in a room since an epoch or longer.
-pub(crate) async fn devices_since(
-    db: &mut SqliteConnection,
+pub(crate) fn devices_since(
+    db: &Connection,
     room: &RoomId,
     epoch: Epoch,
 ) -> Result<Vec<DeviceId>, VaultError> {
-    let rows = sql::query("SELECT device FROM stays WHERE room = ? AND since <= ?")
-        .bind(room.as_bytes().as_slice())
-        .bind(int(epoch.0));
-    rows.fetch_all(db).await?.iter().map(|row| id(row, "device", DeviceId::from_slice)).collect()
+    db.all(
+        "SELECT device FROM stays WHERE room = ? AND since <= ?",
+        params![room.as_bytes(), int(epoch.0)],
+        |row| id(row, "device", DeviceId::from_slice),
+    )
 }
 
 /// Records that a device has been on the roster of a room since before it joined, so that it asks for earlier messages.
-pub(crate) async fn backdate_stay(
-    db: &mut SqliteConnection,
-    room: &RoomId,
-    device: &DeviceId,
-) -> Result<(), VaultError> {
-    sql::query("UPDATE stays SET since = 0 WHERE room = ? AND device = ?")
-        .bind(room.as_bytes().as_slice())
-        .bind(device.as_bytes().as_slice())
-        .execute(db)
-        .await?;
+pub(crate) fn backdate_stay(db: &Connection, room: &RoomId, device: &DeviceId) -> Result<(), VaultError> {
+    db.run(
+        "UPDATE stays SET since = 0 WHERE room = ? AND device = ?",
+        params![room.as_bytes(), device.as_bytes()],
+    )?;
     Ok(())
 }
 
 /// Returns the relay that the leaves of an account name in one of the current rooms.
-pub(crate) async fn any_home(
-    db: &mut SqliteConnection,
-    account: &AccountId,
-) -> Result<Option<Domain>, VaultError> {
-    let row = sql::query("SELECT m.home FROM members m CROSS JOIN rooms r USING (room) WHERE m.account = ? AND r.current IS NULL LIMIT 1").bind(account.as_bytes().as_slice());
-    row.fetch_optional(db).await?.map(|row| name(&row, "home")).transpose()
+pub(crate) fn any_home(db: &Connection, account: &AccountId) -> Result<Option<Domain>, VaultError> {
+    db.optional(
+        "SELECT m.home FROM members m CROSS JOIN rooms r USING (room) WHERE m.account = ? AND r.current IS NULL LIMIT 1",
+        params![account.as_bytes()],
+        |row| name(row, "home"),
+    )
 }

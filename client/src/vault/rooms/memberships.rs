@@ -5,12 +5,13 @@
 
 use posthouse_spec::room::{Membership, MembershipState};
 use posthouse_spec::{AccountId, Millis, RoomId};
+use rusqlite::{Connection, Row, params};
 
 use super::room::RoomRow;
 use super::{awaited_members, members};
 use crate::error::VaultError;
 use crate::vault::db::columns::{id, int, number, optional_id};
-use crate::vault::db::sql::{self, SqliteConnection, SqliteRow};
+use crate::vault::db::sql::Sql as _;
 
 /// Time by which the clock of a hub is believed to be ahead at most, milliseconds.
 pub(crate) const MAX_HUB_AHEAD_MS: u64 = 60 * 60 * 1_000;
@@ -42,7 +43,7 @@ impl MembershipRow {
     }
 }
 
-fn read(row: &SqliteRow) -> Result<MembershipRow, VaultError> {
+fn read(row: &Row<'_>) -> Result<MembershipRow, VaultError> {
     let state = MembershipState::from_code(number(row, "state")?)
         .ok_or_else(|| VaultError::Content("the state of a membership".to_owned()))?;
     let (account, time) = (id(row, "account", AccountId::from_slice)?, Millis(number(row, "time")?));
@@ -57,13 +58,7 @@ fn read(row: &SqliteRow) -> Result<MembershipRow, VaultError> {
 }
 
 /// Returns the last decision about an account. Without one, the account counts as added at time 0.
-pub(crate) async fn of(
-    db: &mut SqliteConnection,
-    chat: &RoomId,
-    account: &AccountId,
-) -> Result<MembershipRow, VaultError> {
-    let query = sql::query("SELECT * FROM memberships WHERE chat = ? AND account = ?");
-    let query = query.bind(chat.as_bytes().as_slice()).bind(account.as_bytes().as_slice());
+pub(crate) fn of(db: &Connection, chat: &RoomId, account: &AccountId) -> Result<MembershipRow, VaultError> {
     let membership = Membership { account: *account, state: MembershipState::Added, time: Millis(0) };
     let unknown = MembershipRow {
         membership,
@@ -73,157 +68,139 @@ pub(crate) async fn of(
         lacks_line: false,
         ended: Millis(0),
     };
-    query.fetch_optional(db).await?.as_ref().map_or(Ok(unknown), read)
+    let known = db.optional(
+        "SELECT * FROM memberships WHERE chat = ? AND account = ?",
+        params![chat.as_bytes(), account.as_bytes()],
+        read,
+    )?;
+    Ok(known.unwrap_or(unknown))
 }
 
 /// Returns all decisions about a group, newest first.
-pub(crate) async fn all(db: &mut SqliteConnection, chat: &RoomId) -> Result<Vec<MembershipRow>, VaultError> {
-    let query = sql::query("SELECT * FROM memberships WHERE chat = ? ORDER BY time DESC");
-    query.bind(chat.as_bytes().as_slice()).fetch_all(db).await?.iter().map(read).collect()
+pub(crate) fn all(db: &Connection, chat: &RoomId) -> Result<Vec<MembershipRow>, VaultError> {
+    db.all("SELECT * FROM memberships WHERE chat = ? ORDER BY time DESC", params![chat.as_bytes()], read)
 }
 
 /// Returns the decisions about accounts that are in a room although they are out of its group.
-pub(crate) async fn violated(
-    db: &mut SqliteConnection,
+pub(crate) fn violated(
+    db: &Connection,
     chat: &RoomId,
     room: &RoomId,
 ) -> Result<Vec<MembershipRow>, VaultError> {
-    let query = sql::query(
+    db.all(
         "SELECT s.* FROM memberships s CROSS JOIN members m USING (account) WHERE s.chat = ? AND s.state <> 1 AND m.room = ?",
-    );
-    let query = query.bind(chat.as_bytes().as_slice()).bind(room.as_bytes().as_slice());
-    query.fetch_all(db).await?.iter().map(read).collect()
+        params![chat.as_bytes(), room.as_bytes()],
+        read,
+    )
 }
 
 /// Marks exactly the removed accounts in the current room as back. Somebody who has left is asked before joining, and is no reason to
 /// stop sending. Returns whether anything has changed.
-pub(crate) async fn update_back(db: &mut SqliteConnection, room: &RoomRow) -> Result<bool, VaultError> {
-    let query = sql::query(
+pub(crate) fn update_back(db: &Connection, room: &RoomRow) -> Result<bool, VaultError> {
+    Ok(db.run(
         "UPDATE memberships SET back = iif(state = 2 AND account IN (SELECT account FROM members WHERE room = ?2), ?2, NULL)
          WHERE chat = ?1 AND back IS NOT iif(state = 2 AND account IN (SELECT account FROM members WHERE room = ?2), ?2, NULL)",
-    );
-    let query = query.bind(room.chat.as_bytes().as_slice()).bind(room.current.as_bytes().as_slice());
-    Ok(query.execute(db).await?.rows_affected() > 0)
+        params![room.chat.as_bytes(), room.current.as_bytes()],
+    )? > 0)
 }
 
-pub(crate) async fn put(
-    db: &mut SqliteConnection,
+pub(crate) fn put(
+    db: &Connection,
     chat: &RoomId,
     membership: &Membership,
     source: Option<&AccountId>,
 ) -> Result<(), VaultError> {
-    sql::query(
+    db.run(
         "INSERT INTO memberships (chat, account, state, time, source, ended) VALUES (?1, ?2, ?3, ?4, ?5, ?4)
          ON CONFLICT DO UPDATE SET state = ?3, time = ?4, source = ?5, may_return = may_return AND ?3 <> 1,
              ended = iif(state = 1, ?4, ended), lacks_line = lacks_line AND ?3 <> 1",
-    )
-    .bind(chat.as_bytes().as_slice())
-    .bind(membership.account.as_bytes().as_slice())
-    .bind(int(membership.state.code()))
-    .bind(int(membership.time.0))
-    .bind(source.map(|source| source.as_bytes().as_slice()))
-    .execute(db)
-    .await?;
+        params![
+            chat.as_bytes(),
+            membership.account.as_bytes(),
+            int(membership.state.code()),
+            int(membership.time.0),
+            source.map(|source| source.as_bytes().as_slice()),
+        ],
+    )?;
     Ok(())
 }
 
 /// Records when a relay got the commit or statement by which an account is out.
-pub(crate) async fn set_ended(
-    db: &mut SqliteConnection,
+pub(crate) fn set_ended(
+    db: &Connection,
     chat: &RoomId,
     account: &AccountId,
     time: Millis,
 ) -> Result<(), VaultError> {
-    sql::query("UPDATE memberships SET ended = ? WHERE chat = ? AND account = ?")
-        .bind(int(time.0))
-        .bind(chat.as_bytes().as_slice())
-        .bind(account.as_bytes().as_slice())
-        .execute(db)
-        .await?;
+    db.run(
+        "UPDATE memberships SET ended = ? WHERE chat = ? AND account = ?",
+        params![int(time.0), chat.as_bytes(), account.as_bytes()],
+    )?;
     Ok(())
 }
 
 /// Sets [`MembershipRow::lacks_line`].
-pub(crate) async fn set_lacks_line(
-    db: &mut SqliteConnection,
+pub(crate) fn set_lacks_line(
+    db: &Connection,
     chat: &RoomId,
     account: &AccountId,
     lacks_line: bool,
 ) -> Result<(), VaultError> {
-    sql::query("UPDATE memberships SET lacks_line = ? WHERE chat = ? AND account = ?")
-        .bind(lacks_line)
-        .bind(chat.as_bytes().as_slice())
-        .bind(account.as_bytes().as_slice())
-        .execute(db)
-        .await?;
+    db.run(
+        "UPDATE memberships SET lacks_line = ? WHERE chat = ? AND account = ?",
+        params![lacks_line, chat.as_bytes(), account.as_bytes()],
+    )?;
     Ok(())
 }
 
 /// Sets [`MembershipRow::may_return`] for an account that is out, or for all of them.
-pub(crate) async fn set_may_return(
-    db: &mut SqliteConnection,
+pub(crate) fn set_may_return(
+    db: &Connection,
     chat: &RoomId,
     account: Option<&AccountId>,
     may_return: bool,
 ) -> Result<(), VaultError> {
-    sql::query("UPDATE memberships SET may_return = ? WHERE chat = ? AND account = coalesce(?, account) AND state <> 1")
-        .bind(may_return)
-        .bind(chat.as_bytes().as_slice())
-        .bind(account.map(|account| account.as_bytes().as_slice()))
-        .execute(db)
-        .await?;
+    db.run(
+        "UPDATE memberships SET may_return = ? WHERE chat = ? AND account = coalesce(?, account) AND state <> 1",
+        params![may_return, chat.as_bytes(), account.map(|account| account.as_bytes().as_slice())],
+    )?;
     Ok(())
 }
 
 /// Corrects the decisions that this device has dated while its clock was far ahead. They would outweigh all later ones.
-pub(crate) async fn clamp(db: &mut SqliteConnection, now: Millis) -> Result<(), VaultError> {
-    let query = sql::query("UPDATE memberships SET time = ?1, ended = min(ended, ?1) WHERE time > ?2");
-    query.bind(int(now.0)).bind(int(now.after(2 * MAX_HUB_AHEAD_MS).0)).execute(db).await?;
+pub(crate) fn clamp(db: &Connection, now: Millis) -> Result<(), VaultError> {
+    db.run(
+        "UPDATE memberships SET time = ?1, ended = min(ended, ?1) WHERE time > ?2",
+        params![int(now.0), int(now.after(2 * MAX_HUB_AHEAD_MS).0)],
+    )?;
     Ok(())
 }
 
 /// Forgets the decision about an account, or all decisions about a group.
-pub(crate) async fn forget(
-    db: &mut SqliteConnection,
-    chat: &RoomId,
-    account: Option<&AccountId>,
-) -> Result<(), VaultError> {
-    sql::query("DELETE FROM memberships WHERE chat = ? AND account = coalesce(?, account)")
-        .bind(chat.as_bytes().as_slice())
-        .bind(account.map(|account| account.as_bytes().as_slice()))
-        .execute(db)
-        .await?;
+pub(crate) fn forget(db: &Connection, chat: &RoomId, account: Option<&AccountId>) -> Result<(), VaultError> {
+    db.run(
+        "DELETE FROM memberships WHERE chat = ? AND account = coalesce(?, account)",
+        params![chat.as_bytes(), account.map(|account| account.as_bytes().as_slice())],
+    )?;
     Ok(())
 }
 
 /// Checks whether an account was removed from a group, or has left it.
-pub(crate) async fn is_out(
-    db: &mut SqliteConnection,
-    chat: &RoomId,
-    account: &AccountId,
-) -> Result<bool, VaultError> {
-    Ok(of(db, chat, account).await?.is_out())
+pub(crate) fn is_out(db: &Connection, chat: &RoomId, account: &AccountId) -> Result<bool, VaultError> {
+    Ok(of(db, chat, account)?.is_out())
 }
 
 /// Checks whether an account belongs to the group of `room`: it is in the current room or awaited there, and is not out.
-pub(crate) async fn belongs(
-    db: &mut SqliteConnection,
-    room: &RoomRow,
-    account: &AccountId,
-) -> Result<bool, VaultError> {
-    Ok(awaited_members::find(db, &room.chat, account).await?.is_some()
-        || members::find(db, &room.current, account).await?.is_some()
-            && !is_out(db, &room.chat, account).await?)
+pub(crate) fn belongs(db: &Connection, room: &RoomRow, account: &AccountId) -> Result<bool, VaultError> {
+    Ok(awaited_members::find(db, &room.chat, account)?.is_some()
+        || members::find(db, &room.current, account)?.is_some() && !is_out(db, &room.chat, account)?)
 }
 
 /// Returns all rooms of the groups in which an account is no longer a member.
-pub(crate) async fn rooms_left_by(
-    db: &mut SqliteConnection,
-    account: &AccountId,
-) -> Result<Vec<RoomId>, VaultError> {
-    let rows = sql::query(
+pub(crate) fn rooms_left_by(db: &Connection, account: &AccountId) -> Result<Vec<RoomId>, VaultError> {
+    db.all(
         "SELECT r.room AS room FROM rooms r CROSS JOIN memberships m ON m.chat = coalesce(r.chat, r.room) WHERE m.account = ? AND m.state <> 1",
-    );
-    let rows = rows.bind(account.as_bytes().as_slice()).fetch_all(db).await?;
-    rows.iter().map(|row| id(row, "room", RoomId::from_slice)).collect()
+        params![account.as_bytes()],
+        |row| id(row, "room", RoomId::from_slice),
+    )
 }

@@ -3,10 +3,11 @@
 use posthouse_spec::cbor::Cbor as _;
 use posthouse_spec::room::LeaveClaim;
 use posthouse_spec::{AccountId, Domain, RoomId, Signed};
+use rusqlite::{Connection, Row, params};
 
 use crate::error::VaultError;
 use crate::vault::db::columns::{id, number, optional_id, optional_name};
-use crate::vault::db::sql::{self, SqliteConnection};
+use crate::vault::db::sql::Sql as _;
 
 #[derive(Default)]
 pub(crate) struct Mover {
@@ -24,83 +25,73 @@ pub(crate) struct Mover {
     pub(crate) is_added_again: bool,
 }
 
-pub(crate) async fn find(
-    db: &mut SqliteConnection,
-    room: &RoomId,
-    account: &AccountId,
-) -> Result<Mover, VaultError> {
-    let row = sql::query("SELECT * FROM movers WHERE room = ? AND account = ?")
-        .bind(room.as_bytes().as_slice())
-        .bind(account.as_bytes().as_slice());
-    let Some(row) = row.fetch_optional(db).await? else { return Ok(Mover::default()) };
-    Ok(Mover {
-        claim: optional_id(&row, "claim", |bytes| Signed::from_cbor(bytes).ok())?,
-        was_deleted: number(&row, "was_deleted")? == 1,
-        held: number(&row, "held")? == 1,
-        approved: optional_name(&row, "approved")?,
-        is_forgotten: number(&row, "is_forgotten")? == 1,
-        is_added_again: number(&row, "is_added_again")? == 1,
-    })
+pub(crate) fn find(db: &Connection, room: &RoomId, account: &AccountId) -> Result<Mover, VaultError> {
+    let read = |row: &Row<'_>| {
+        Ok(Mover {
+            claim: optional_id(row, "claim", |bytes| Signed::from_cbor(bytes).ok())?,
+            was_deleted: number(row, "was_deleted")? == 1,
+            held: number(row, "held")? == 1,
+            approved: optional_name(row, "approved")?,
+            is_forgotten: number(row, "is_forgotten")? == 1,
+            is_added_again: number(row, "is_added_again")? == 1,
+        })
+    };
+    let mover = db.optional(
+        "SELECT * FROM movers WHERE room = ? AND account = ?",
+        params![room.as_bytes(), account.as_bytes()],
+        read,
+    )?;
+    Ok(mover.unwrap_or_default())
 }
 
-pub(crate) async fn put(
-    db: &mut SqliteConnection,
+pub(crate) fn put(
+    db: &Connection,
     room: &RoomId,
     account: &AccountId,
     mover: &Mover,
 ) -> Result<(), VaultError> {
-    sql::query("INSERT OR REPLACE INTO movers VALUES (?, ?, ?, ?, ?, ?, ?, ?)")
-        .bind(room.as_bytes().as_slice())
-        .bind(account.as_bytes().as_slice())
-        .bind(mover.claim.as_ref().map(Signed::to_cbor))
-        .bind(mover.was_deleted)
-        .bind(mover.held)
-        .bind(mover.approved.as_ref().map(Domain::as_str))
-        .bind(mover.is_forgotten)
-        .bind(mover.is_added_again)
-        .execute(db)
-        .await?;
+    db.run(
+        "INSERT OR REPLACE INTO movers VALUES (?, ?, ?, ?, ?, ?, ?, ?)",
+        params![
+            room.as_bytes(),
+            account.as_bytes(),
+            mover.claim.as_ref().map(Signed::to_cbor),
+            mover.was_deleted,
+            mover.held,
+            mover.approved.as_ref().map(Domain::as_str),
+            mover.is_forgotten,
+            mover.is_added_again,
+        ],
+    )?;
     Ok(())
 }
 
 /// Returns those who wait for an admin.
-pub(crate) async fn held(db: &mut SqliteConnection, room: &RoomId) -> Result<Vec<AccountId>, VaultError> {
-    let rows =
-        sql::query("SELECT account FROM movers WHERE room = ? AND held = 1").bind(room.as_bytes().as_slice());
-    rows.fetch_all(db).await?.iter().map(|row| id(row, "account", AccountId::from_slice)).collect()
+pub(crate) fn held(db: &Connection, room: &RoomId) -> Result<Vec<AccountId>, VaultError> {
+    db.all("SELECT account FROM movers WHERE room = ? AND held = 1", params![room.as_bytes()], |row| {
+        id(row, "account", AccountId::from_slice)
+    })
 }
 
-pub(crate) async fn remove(
-    db: &mut SqliteConnection,
-    room: &RoomId,
-    account: &AccountId,
-) -> Result<(), VaultError> {
-    sql::query("DELETE FROM movers WHERE room = ? AND account = ?")
-        .bind(room.as_bytes().as_slice())
-        .bind(account.as_bytes().as_slice())
-        .execute(db)
-        .await?;
+pub(crate) fn remove(db: &Connection, room: &RoomId, account: &AccountId) -> Result<(), VaultError> {
+    db.run(
+        "DELETE FROM movers WHERE room = ? AND account = ?",
+        params![room.as_bytes(), account.as_bytes()],
+    )?;
     Ok(())
 }
 
 /// Keeps the user's approvals when a group goes on in another room.
-pub(crate) async fn carry_approvals(
-    db: &mut SqliteConnection,
-    from: &RoomId,
-    to: &RoomId,
-) -> Result<(), VaultError> {
-    for row in sql::query(
+pub(crate) fn carry_approvals(db: &Connection, from: &RoomId, to: &RoomId) -> Result<(), VaultError> {
+    let approvals = db.all(
         "SELECT account, approved FROM movers WHERE room = ? AND approved IS NOT NULL
-        AND (account, approved) NOT IN (SELECT account, home FROM members WHERE room = ?)",
-    )
-    .bind(from.as_bytes().as_slice())
-    .bind(to.as_bytes().as_slice())
-    .fetch_all(&mut *db)
-    .await?
-    {
-        let account = id(&row, "account", AccountId::from_slice)?;
-        let mover = Mover { approved: optional_name(&row, "approved")?, ..find(db, to, &account).await? };
-        put(db, to, &account, &mover).await?;
+         AND (account, approved) NOT IN (SELECT account, home FROM members WHERE room = ?)",
+        params![from.as_bytes(), to.as_bytes()],
+        |row| Ok((id(row, "account", AccountId::from_slice)?, optional_name(row, "approved")?)),
+    )?;
+    for (account, approved) in approvals {
+        let mover = Mover { approved, ..find(db, to, &account)? };
+        put(db, to, &account, &mover)?;
     }
     Ok(())
 }

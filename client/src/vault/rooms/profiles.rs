@@ -1,10 +1,11 @@
 //! Table of the names, descriptions and pictures of rooms.
 
 use posthouse_spec::{MessageId, RoomId};
+use rusqlite::{Connection, Row, params};
 
 use crate::error::VaultError;
 use crate::vault::db::columns::{id, int, number};
-use crate::vault::db::sql::{self, SqliteConnection};
+use crate::vault::db::sql::Sql as _;
 
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct RoomProfileRow {
@@ -18,41 +19,32 @@ pub(crate) struct RoomProfileRow {
     pub(crate) picture: Option<Vec<u8>>,
 }
 
-pub(crate) async fn find(
-    db: &mut SqliteConnection,
-    room: &RoomId,
-) -> Result<Option<RoomProfileRow>, VaultError> {
-    let row = sql::query("SELECT * FROM room_infos WHERE room = ?")
-        .bind(room.as_bytes().as_slice())
-        .fetch_optional(db)
-        .await?;
-    let Some(row) = row else { return Ok(None) };
-    Ok(Some(RoomProfileRow {
-        version: number(&row, "version")?,
-        id: id(&row, "id", MessageId::from_slice)?,
-        name: row.try_get("name")?,
-        description: row.try_get("description")?,
-        picture: row.try_get("picture")?,
-    }))
+pub(crate) fn find(db: &Connection, room: &RoomId) -> Result<Option<RoomProfileRow>, VaultError> {
+    let read = |row: &Row<'_>| {
+        Ok(RoomProfileRow {
+            version: number(row, "version")?,
+            id: id(row, "id", MessageId::from_slice)?,
+            name: row.get("name")?,
+            description: row.get("description")?,
+            picture: row.get("picture")?,
+        })
+    };
+    db.optional("SELECT * FROM room_infos WHERE room = ?", params![room.as_bytes()], read)
 }
 
-pub(crate) async fn put(
-    db: &mut SqliteConnection,
-    room: &RoomId,
-    info: &RoomProfileRow,
-) -> Result<(), VaultError> {
-    sql::query(
+pub(crate) fn put(db: &Connection, room: &RoomId, info: &RoomProfileRow) -> Result<(), VaultError> {
+    db.run(
         "INSERT INTO room_infos (room, version, id, name, description, picture) VALUES (?, ?, ?, ?, ?, ?)
          ON CONFLICT (room) DO UPDATE SET version = excluded.version, id = excluded.id, name = excluded.name,
              description = excluded.description, picture = excluded.picture",
-    )
-    .bind(room.as_bytes().as_slice())
-    .bind(int(info.version))
-    .bind(info.id.as_bytes().as_slice())
-    .bind(&info.name)
-    .bind(&info.description)
-    .bind(&info.picture)
-    .execute(db)
-    .await?;
+        params![
+            room.as_bytes(),
+            int(info.version),
+            info.id.as_bytes(),
+            &info.name,
+            &info.description,
+            &info.picture,
+        ],
+    )?;
     Ok(())
 }

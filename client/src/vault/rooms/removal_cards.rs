@@ -3,10 +3,11 @@
 use posthouse_spec::card::Removal;
 use posthouse_spec::cbor::Cbor as _;
 use posthouse_spec::{AccountId, Millis, RoomId, Signed};
+use rusqlite::{Connection, params};
 
 use crate::error::VaultError;
 use crate::vault::db::columns::{cbor, id, int, number};
-use crate::vault::db::sql::{self, SqliteConnection};
+use crate::vault::db::sql::Sql as _;
 
 /// Minimum time between two cards, milliseconds. Cards share a rate limit with invitations, and the removed person can ask for many.
 const INTERVAL_MS: u64 = 10 * 60 * 1_000;
@@ -14,59 +15,54 @@ const INTERVAL_MS: u64 = 10 * 60 * 1_000;
 const MAX_UNVERIFIED: u32 = 1_000;
 
 /// Records somebody who is to get a card later.
-pub(crate) async fn add_recipient(
-    db: &mut SqliteConnection,
-    room: &RoomId,
-    account: &AccountId,
-) -> Result<(), VaultError> {
-    let query = sql::query("INSERT OR REPLACE INTO removal_cards VALUES (?, ?, 0)");
-    query.bind(room.as_bytes().as_slice()).bind(account.as_bytes().as_slice()).execute(db).await?;
+pub(crate) fn add_recipient(db: &Connection, room: &RoomId, account: &AccountId) -> Result<(), VaultError> {
+    db.run(
+        "INSERT OR REPLACE INTO removal_cards VALUES (?, ?, 0)",
+        params![room.as_bytes(), account.as_bytes()],
+    )?;
     Ok(())
 }
 
 /// Records a card, unless the last one is too recent. Returns whether it did.
-pub(crate) async fn put_if_due(
-    db: &mut SqliteConnection,
+pub(crate) fn put_if_due(
+    db: &Connection,
     room: &RoomId,
     account: &AccountId,
     now: Millis,
 ) -> Result<bool, VaultError> {
-    let query = sql::query(
+    Ok(db.run(
         "INSERT INTO removal_cards VALUES (?1, ?2, ?3) ON CONFLICT DO UPDATE SET sent = ?3 WHERE abs(?3 - sent) >= ?4",
-    );
-    let query = query.bind(room.as_bytes().as_slice()).bind(account.as_bytes().as_slice());
-    Ok(query.bind(int(now.0)).bind(int(INTERVAL_MS)).execute(db).await?.rows_affected() > 0)
+        params![room.as_bytes(), account.as_bytes(), int(now.0), int(INTERVAL_MS)],
+    )? > 0)
 }
 
-pub(crate) async fn recipients(
-    db: &mut SqliteConnection,
-    room: &RoomId,
-) -> Result<Vec<AccountId>, VaultError> {
-    let query =
-        sql::query("SELECT account FROM removal_cards WHERE room = ?").bind(room.as_bytes().as_slice());
-    query.fetch_all(db).await?.iter().map(|row| id(row, "account", AccountId::from_slice)).collect()
+pub(crate) fn recipients(db: &Connection, room: &RoomId) -> Result<Vec<AccountId>, VaultError> {
+    db.all("SELECT account FROM removal_cards WHERE room = ?", params![room.as_bytes()], |row| {
+        id(row, "account", AccountId::from_slice)
+    })
 }
 
-pub(crate) async fn put_unverified(
-    db: &mut SqliteConnection,
+pub(crate) fn put_unverified(
+    db: &Connection,
     sender: &AccountId,
     card: &Signed<Removal>,
     received: Millis,
 ) -> Result<(), VaultError> {
-    let query = sql::query(
+    db.run(
         "INSERT OR IGNORE INTO unverified_removals SELECT ?1, ?2, ?3 WHERE (SELECT count(*) FROM unverified_removals WHERE sender = ?1) < ?4",
-    );
-    let query = query.bind(sender.as_bytes().as_slice()).bind(card.to_cbor());
-    query.bind(int(received.0)).bind(MAX_UNVERIFIED).execute(db).await?;
+        params![sender.as_bytes(), card.to_cbor(), int(received.0), MAX_UNVERIFIED],
+    )?;
     Ok(())
 }
 
 /// Removes and returns the waiting cards of a sender, each with the time at which the relay received it.
-pub(crate) async fn take_unverified(
-    db: &mut SqliteConnection,
+pub(crate) fn take_unverified(
+    db: &Connection,
     sender: &AccountId,
 ) -> Result<Vec<(Signed<Removal>, Millis)>, VaultError> {
-    let query = sql::query("DELETE FROM unverified_removals WHERE sender = ? RETURNING card, received");
-    let rows = query.bind(sender.as_bytes().as_slice()).fetch_all(db).await?;
-    rows.iter().map(|row| Ok((cbor(row, "card")?, Millis(number(row, "received")?)))).collect()
+    db.all(
+        "DELETE FROM unverified_removals WHERE sender = ? RETURNING card, received",
+        params![sender.as_bytes()],
+        |row| Ok((cbor(row, "card")?, Millis(number(row, "received")?))),
+    )
 }

@@ -2,13 +2,14 @@
 
 use posthouse_spec::room::{RoomKind, Suite};
 use posthouse_spec::{AccountId, Alias, Domain, Epoch, ManifestSeq, Millis, RoomId};
+use rusqlite::{Connection, Row, params};
 
 use crate::error::VaultError;
 use crate::model::room_summary::RoomState;
 use crate::vault::db::columns::{
     code, enum_by_name, id, int, name, number, optional_id, optional_name, optional_number,
 };
-use crate::vault::db::sql::{self, SqliteConnection, SqliteRow};
+use crate::vault::db::sql::{Sql as _, first};
 use crate::vault::messages::retention::ConversationId;
 
 #[derive(Debug, Clone)]
@@ -86,7 +87,7 @@ pub(crate) struct ListedRoom {
     pub(crate) last_seen: Option<Millis>,
 }
 
-fn read(row: &SqliteRow) -> Result<RoomRow, VaultError> {
+fn read(row: &Row<'_>) -> Result<RoomRow, VaultError> {
     let room = id(row, "room", RoomId::from_slice)?;
     Ok(RoomRow {
         room,
@@ -100,294 +101,249 @@ fn read(row: &SqliteRow) -> Result<RoomRow, VaultError> {
         epoch: Epoch(number(row, "epoch")?),
         first_epoch: Epoch(number(row, "first_epoch")?),
         manifest: ManifestSeq(number(row, "manifest")?),
-        reason: row.try_get("reason")?,
+        reason: row.get("reason")?,
     })
 }
 
 /// Stores a room that was created or joined. A known room is updated.
-pub(crate) async fn insert(db: &mut SqliteConnection, room: &RoomRow, now: Millis) -> Result<(), VaultError> {
-    sql::query(
+pub(crate) fn insert(db: &Connection, room: &RoomRow, now: Millis) -> Result<(), VaultError> {
+    db.run(
         "INSERT INTO rooms (room, kind, suite, state, peer, hub, epoch, first_epoch, manifest, created)
          VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
          ON CONFLICT (room) DO UPDATE SET state = excluded.state, hub = excluded.hub, epoch = excluded.epoch,
              first_epoch = excluded.first_epoch, manifest = excluded.manifest, stale = NULL, reason = NULL, awaited = NULL",
-    )
-    .bind(room.room.as_bytes().as_slice())
-    .bind(int(room.kind.code()))
-    .bind(int(room.suite.code()))
-    .bind(room.state.name())
-    .bind(room.peer.as_ref().map(|peer| peer.as_bytes().as_slice()))
-    .bind(room.hub.as_str())
-    .bind(int(room.epoch.0))
-    .bind(int(room.first_epoch.0))
-    .bind(int(room.manifest.0))
-    .bind(int(now.0))
-    .execute(db)
-    .await?;
+        params![
+            room.room.as_bytes(),
+            int(room.kind.code()),
+            int(room.suite.code()),
+            room.state.name(),
+            room.peer.as_ref().map(|peer| peer.as_bytes().as_slice()),
+            room.hub.as_str(),
+            int(room.epoch.0),
+            int(room.first_epoch.0),
+            int(room.manifest.0),
+            int(now.0),
+        ],
+    )?;
     Ok(())
 }
 
-pub(crate) async fn by_id(db: &mut SqliteConnection, room: &RoomId) -> Result<Option<RoomRow>, VaultError> {
-    sql::query("SELECT * FROM rooms WHERE room = ?")
-        .bind(room.as_bytes().as_slice())
-        .fetch_optional(db)
-        .await?
-        .map(|row| read(&row))
-        .transpose()
+pub(crate) fn by_id(db: &Connection, room: &RoomId) -> Result<Option<RoomRow>, VaultError> {
+    db.optional("SELECT * FROM rooms WHERE room = ?", params![room.as_bytes()], read)
 }
 
 /// Returns the current room of the group to which a room belongs, or else the room itself.
-pub(crate) async fn current(db: &mut SqliteConnection, room: &RoomId) -> Result<Option<RoomRow>, VaultError> {
-    let row = sql::query(
+pub(crate) fn current(db: &Connection, room: &RoomId) -> Result<Option<RoomRow>, VaultError> {
+    db.optional(
         "SELECT * FROM rooms WHERE room = (SELECT coalesce(current, room) FROM rooms WHERE room = ?)",
+        params![room.as_bytes()],
+        read,
     )
-    .bind(room.as_bytes().as_slice());
-    row.fetch_optional(db).await?.as_ref().map(read).transpose()
 }
 
 /// Returns the id of that room.
-pub(crate) async fn current_id(db: &mut SqliteConnection, room: &RoomId) -> Result<RoomId, VaultError> {
-    Ok(by_id(db, room).await?.map_or(*room, |row| row.current))
+pub(crate) fn current_id(db: &Connection, room: &RoomId) -> Result<RoomId, VaultError> {
+    Ok(by_id(db, room)?.map_or(*room, |row| row.current))
 }
 
 /// Returns the [id under which a room is shown](RoomRow::chat).
-pub(crate) async fn chat_id(db: &mut SqliteConnection, room: &RoomId) -> Result<RoomId, VaultError> {
-    Ok(by_id(db, room).await?.map_or(*room, |row| row.chat))
+pub(crate) fn chat_id(db: &Connection, room: &RoomId) -> Result<RoomId, VaultError> {
+    Ok(by_id(db, room)?.map_or(*room, |row| row.chat))
 }
 
 /// Returns the time at which a room was created or joined here.
-pub(crate) async fn created(db: &mut SqliteConnection, room: &RoomId) -> Result<Millis, VaultError> {
-    Ok(Millis(number(
-        &sql::query("SELECT created FROM rooms WHERE room = ?")
-            .bind(room.as_bytes().as_slice())
-            .fetch_one(db)
-            .await?,
-        "created",
-    )?))
+pub(crate) fn created(db: &Connection, room: &RoomId) -> Result<Millis, VaultError> {
+    db.one("SELECT created FROM rooms WHERE room = ?", params![room.as_bytes()], |row| {
+        Ok(Millis(number(row, "created")?))
+    })
 }
 
 /// Returns the number of rooms of a conversation that were created or joined since a time.
-pub(crate) async fn count_since(
-    db: &mut SqliteConnection,
-    room: &RoomId,
-    since: Millis,
-) -> Result<u64, VaultError> {
-    let count: i64 = sql::query_scalar(
+pub(crate) fn count_since(db: &Connection, room: &RoomId, since: Millis) -> Result<u64, VaultError> {
+    let count: i64 = db.one(
         "SELECT count(*) FROM rooms a JOIN rooms b USING (conversation) WHERE a.room = ? AND b.created >= ?",
-    )
-    .bind(room.as_bytes().as_slice())
-    .bind(int(since.0))
-    .fetch_one(db)
-    .await?;
+        params![room.as_bytes(), int(since.0)],
+        first,
+    )?;
     Ok(count.unsigned_abs())
 }
 
-pub(crate) async fn are_one_conversation(
-    db: &mut SqliteConnection,
-    a: &RoomId,
-    b: &RoomId,
-) -> Result<bool, VaultError> {
-    Ok(sql::query_scalar("SELECT EXISTS (SELECT 1 FROM rooms a JOIN rooms b USING (conversation) WHERE a.room = ? AND b.room = ?)").bind(a.as_bytes().as_slice()).bind(b.as_bytes().as_slice()).fetch_one(db).await?)
+pub(crate) fn are_one_conversation(db: &Connection, a: &RoomId, b: &RoomId) -> Result<bool, VaultError> {
+    db.one(
+        "SELECT EXISTS (SELECT 1 FROM rooms a JOIN rooms b USING (conversation) WHERE a.room = ? AND b.room = ?)",
+        params![a.as_bytes(), b.as_bytes()],
+        first,
+    )
 }
 
 /// Returns all rooms of the group that a room belongs to.
-pub(crate) async fn of_group(db: &mut SqliteConnection, room: &RoomId) -> Result<Vec<RoomId>, VaultError> {
-    let query = sql::query("SELECT b.room FROM rooms a JOIN rooms b USING (conversation) WHERE a.room = ?");
-    let rows = query.bind(room.as_bytes().as_slice()).fetch_all(db).await?;
-    rows.iter().map(|row| id(row, "room", RoomId::from_slice)).collect()
+pub(crate) fn of_group(db: &Connection, room: &RoomId) -> Result<Vec<RoomId>, VaultError> {
+    db.all(
+        "SELECT b.room FROM rooms a JOIN rooms b USING (conversation) WHERE a.room = ?",
+        params![room.as_bytes()],
+        |row| id(row, "room", RoomId::from_slice),
+    )
 }
 
 /// Returns the active current rooms with a member at a relay.
-pub(crate) async fn with_relay(
-    db: &mut SqliteConnection,
-    relay: &Domain,
-) -> Result<Vec<RoomRow>, VaultError> {
-    let rows = sql::query(
+pub(crate) fn with_relay(db: &Connection, relay: &Domain) -> Result<Vec<RoomRow>, VaultError> {
+    db.all(
         "SELECT * FROM rooms WHERE state = 'active' AND current IS NULL AND room IN (SELECT room FROM members WHERE home = ?)",
-    );
-    rows.bind(relay.as_str()).fetch_all(db).await?.iter().map(read).collect()
+        params![relay.as_str()],
+        read,
+    )
 }
 
 /// Returns one room of each chat that goes on: of each group the current one, and one with each contact.
-pub(crate) async fn open_chats(db: &mut SqliteConnection) -> Result<Vec<RoomRow>, VaultError> {
-    let rows = sql::query(
+pub(crate) fn open_chats(db: &Connection) -> Result<Vec<RoomRow>, VaultError> {
+    db.all(
         "SELECT *, max(created) FROM rooms WHERE kind <> 4 AND current IS NULL AND iif(peer IS NULL,
              state IN ('founding', 'active') OR awaited IS NOT NULL OR room IN (SELECT room FROM healing),
              state <> 'founding' AND peer IN (SELECT account FROM contacts WHERE consent = 1
                  EXCEPT SELECT account FROM blocks WHERE blocked = 1 EXCEPT SELECT account FROM deletions))
          GROUP BY conversation",
-    );
-    rows.fetch_all(db).await?.iter().map(read).collect()
+        &[],
+        read,
+    )
 }
 
 /// Returns the direct room for messages to an account. If there are several, it is the one in which
 /// the account wrote last, or else the one with the lowest id, so that both sides choose the same.
 /// A room that this device is about to rejoin counts. An active room with a reason does not: it is only read.
-pub(crate) async fn direct(
-    db: &mut SqliteConnection,
-    peer: &AccountId,
-) -> Result<Option<RoomRow>, VaultError> {
-    sql::query(
+pub(crate) fn direct(db: &Connection, peer: &AccountId) -> Result<Option<RoomRow>, VaultError> {
+    db.optional(
         "SELECT * FROM rooms WHERE peer = ? AND (state = 'active' AND reason IS NULL OR room IN (SELECT room FROM healing))
          ORDER BY (SELECT h.local FROM last_heard h WHERE h.room = rooms.room) DESC, room LIMIT 1",
+        params![peer.as_bytes()],
+        read,
     )
-    .bind(peer.as_bytes().as_slice())
-    .fetch_optional(db)
-    .await?
-    .map(|row| read(&row))
-    .transpose()
 }
 
 /// Returns all direct rooms with the account that has this alias, the newest first.
-pub(crate) async fn all_direct(db: &mut SqliteConnection, alias: &Alias) -> Result<Vec<RoomId>, VaultError> {
-    let rows = sql::query(
+pub(crate) fn all_direct(db: &Connection, alias: &Alias) -> Result<Vec<RoomId>, VaultError> {
+    db.all(
         "SELECT room FROM rooms WHERE peer = (SELECT account FROM contacts WHERE alias = ?) ORDER BY created DESC",
+        params![alias.to_string()],
+        |row| id(row, "room", RoomId::from_slice),
     )
-    .bind(alias.to_string())
-    .fetch_all(db)
-    .await?;
-    rows.iter().map(|row| id(row, "room", RoomId::from_slice)).collect()
 }
 
 /// Returns the device room, the room of the account's own devices. If there are several, it is the
 /// one with the lowest id.
-pub(crate) async fn device_room(db: &mut SqliteConnection) -> Result<Option<RoomId>, VaultError> {
-    let row = sql::query("SELECT room FROM rooms WHERE kind = 4 AND state = 'active' ORDER BY room LIMIT 1")
-        .fetch_optional(db)
-        .await?;
-    row.map(|row| id(&row, "room", RoomId::from_slice)).transpose()
+pub(crate) fn device_room(db: &Connection) -> Result<Option<RoomId>, VaultError> {
+    db.optional(
+        "SELECT room FROM rooms WHERE kind = 4 AND state = 'active' ORDER BY room LIMIT 1",
+        &[],
+        |row| id(row, "room", RoomId::from_slice),
+    )
 }
 
 /// Checks whether this device is about to create or join the device room.
-pub(crate) async fn expects_device_room(db: &mut SqliteConnection, now: Millis) -> Result<bool, VaultError> {
-    Ok(sql::query_scalar(
+pub(crate) fn expects_device_room(db: &Connection, now: Millis) -> Result<bool, VaultError> {
+    db.one(
         "SELECT EXISTS (SELECT 1 FROM rooms WHERE kind = 4
-             AND (state = 'founding' OR awaited > ? OR room IN (SELECT room FROM healing)))",
+         AND (state = 'founding' OR awaited > ? OR room IN (SELECT room FROM healing)))",
+        params![int(now.0)],
+        first,
     )
-    .bind(int(now.0))
-    .fetch_one(db)
-    .await?)
 }
 
 /// Checks whether a member still has to add this device to a room.
-pub(crate) async fn is_awaited(db: &mut SqliteConnection, room: &RoomId) -> Result<bool, VaultError> {
+pub(crate) fn is_awaited(db: &Connection, room: &RoomId) -> Result<bool, VaultError> {
     let awaited =
         "SELECT EXISTS (SELECT 1 FROM shown_rooms WHERE room = ? AND state = 'broken' AND awaited > 0)";
-    Ok(sql::query_scalar(awaited).bind(room.as_bytes().as_slice()).fetch_one(db).await?)
+    db.one(awaited, params![room.as_bytes()], first)
 }
 
 /// Returns the groups that wait for a member to add this device, each with the time by which that usually happens.
-pub(crate) async fn awaited_groups(db: &mut SqliteConnection) -> Result<Vec<(RoomRow, Millis)>, VaultError> {
-    let rows = sql::query(
+pub(crate) fn awaited_groups(db: &Connection) -> Result<Vec<(RoomRow, Millis)>, VaultError> {
+    db.all(
         "SELECT * FROM rooms WHERE state = 'broken' AND awaited IS NOT NULL AND kind NOT IN (1, 4)",
-    );
-    rows.fetch_all(db).await?.iter().map(|row| Ok((read(row)?, Millis(number(row, "awaited")?)))).collect()
+        &[],
+        |row| Ok((read(row)?, Millis(number(row, "awaited")?))),
+    )
 }
 
 /// Lets a room wait until a member adds this device.
-pub(crate) async fn set_awaited(
-    db: &mut SqliteConnection,
-    room: &RoomId,
-    now: Millis,
-) -> Result<(), VaultError> {
-    sql::query("UPDATE rooms SET state = 'broken', awaited = ?, reason = 'waiting for a member to let this device in' WHERE room = ?").bind(int(now.0)).bind(room.as_bytes().as_slice()).execute(db).await?;
+pub(crate) fn set_awaited(db: &Connection, room: &RoomId, now: Millis) -> Result<(), VaultError> {
+    db.run(
+        "UPDATE rooms SET state = 'broken', awaited = ?, reason = 'waiting for a member to let this device in' WHERE room = ?",
+        params![int(now.0), room.as_bytes()],
+    )?;
     Ok(())
 }
 
 /// Checks whether this device is new, and members still have to add it to rooms.
-pub(crate) async fn is_any_awaited(db: &mut SqliteConnection) -> Result<bool, VaultError> {
+pub(crate) fn is_any_awaited(db: &Connection) -> Result<bool, VaultError> {
     let awaited = "SELECT EXISTS (SELECT 1 FROM rooms WHERE state = 'broken' AND awaited IS NOT NULL)";
-    Ok(sql::query_scalar(awaited).fetch_one(db).await?)
+    db.one(awaited, &[], first)
 }
 
 /// Returns the usable rooms with an account.
-pub(crate) async fn with_peer(
-    db: &mut SqliteConnection,
-    peer: &AccountId,
-) -> Result<Vec<RoomRow>, VaultError> {
-    let rows =
-        sql::query("SELECT * FROM rooms WHERE peer = ? AND state IN ('founding', 'active') ORDER BY room")
-            .bind(peer.as_bytes().as_slice())
-            .fetch_all(db)
-            .await?;
-    rows.iter().map(read).collect()
+pub(crate) fn with_peer(db: &Connection, peer: &AccountId) -> Result<Vec<RoomRow>, VaultError> {
+    db.all(
+        "SELECT * FROM rooms WHERE peer = ? AND state IN ('founding', 'active') ORDER BY room",
+        params![peer.as_bytes()],
+        read,
+    )
 }
 
 /// Stores the current epoch, and the manifest of the hub under which its decision was signed.
-pub(crate) async fn set_epoch(
-    db: &mut SqliteConnection,
+pub(crate) fn set_epoch(
+    db: &Connection,
     room: &RoomId,
     epoch: Epoch,
     manifest: ManifestSeq,
 ) -> Result<(), VaultError> {
-    sql::query("UPDATE rooms SET epoch = ?, manifest = ? WHERE room = ?")
-        .bind(int(epoch.0))
-        .bind(int(manifest.0))
-        .bind(room.as_bytes().as_slice())
-        .execute(db)
-        .await?;
+    db.run(
+        "UPDATE rooms SET epoch = ?, manifest = ? WHERE room = ?",
+        params![int(epoch.0), int(manifest.0), room.as_bytes()],
+    )?;
     Ok(())
 }
 
 /// Marks a room as active again after this device has rejoined at an epoch.
-pub(crate) async fn set_rejoined(
-    db: &mut SqliteConnection,
-    room: &RoomId,
-    epoch: Epoch,
-) -> Result<(), VaultError> {
-    sql::query(
+pub(crate) fn set_rejoined(db: &Connection, room: &RoomId, epoch: Epoch) -> Result<(), VaultError> {
+    db.run(
         "UPDATE rooms SET state = 'active', first_epoch = ?, stale = NULL, awaited = NULL, reason = NULL WHERE room = ?",
-    )
-    .bind(int(epoch.0))
-    .bind(room.as_bytes().as_slice())
-    .execute(db)
-    .await?;
+        params![int(epoch.0), room.as_bytes()],
+    )?;
     Ok(())
 }
 
 /// Records that the room is in the same epoch as at the relay, so that messages can be encrypted
 /// again.
-pub(crate) async fn set_current(db: &mut SqliteConnection, room: &RoomId) -> Result<(), VaultError> {
-    sql::query("UPDATE rooms SET stale = NULL WHERE room = ?")
-        .bind(room.as_bytes().as_slice())
-        .execute(db)
-        .await?;
+pub(crate) fn set_current(db: &Connection, room: &RoomId) -> Result<(), VaultError> {
+    db.run("UPDATE rooms SET stale = NULL WHERE room = ?", params![room.as_bytes()])?;
     Ok(())
 }
 
 /// Records that the relay refused a message of this epoch. Nothing is encrypted until the room has
 /// left the epoch.
-pub(crate) async fn set_stale(
-    db: &mut SqliteConnection,
-    room: &RoomId,
-    epoch: Epoch,
-) -> Result<(), VaultError> {
-    sql::query("UPDATE rooms SET stale = max(coalesce(stale, 0), ?) WHERE room = ?")
-        .bind(int(epoch.0))
-        .bind(room.as_bytes().as_slice())
-        .execute(db)
-        .await?;
+pub(crate) fn set_stale(db: &Connection, room: &RoomId, epoch: Epoch) -> Result<(), VaultError> {
+    db.run(
+        "UPDATE rooms SET stale = max(coalesce(stale, 0), ?) WHERE room = ?",
+        params![int(epoch.0), room.as_bytes()],
+    )?;
     Ok(())
 }
 
-pub(crate) async fn set_state(
-    db: &mut SqliteConnection,
+pub(crate) fn set_state(
+    db: &Connection,
     room: &RoomId,
     state: RoomState,
     reason: Option<&str>,
 ) -> Result<(), VaultError> {
-    sql::query("UPDATE rooms SET state = ?1, reason = ?2, awaited = iif(?1 = 'removed', NULL, awaited) WHERE room = ?3")
-        .bind(state.name())
-        .bind(reason)
-        .bind(room.as_bytes().as_slice())
-        .execute(db)
-        .await?;
+    db.run(
+        "UPDATE rooms SET state = ?1, reason = ?2, awaited = iif(?1 = 'removed', NULL, awaited) WHERE room = ?3",
+        params![state.name(), reason, room.as_bytes()],
+    )?;
     Ok(())
 }
 
 /// Deletes a room that only this device knows.
-pub(crate) async fn remove(db: &mut SqliteConnection, room: &RoomId) -> Result<(), VaultError> {
-    sql::query("DELETE FROM rooms WHERE room = ?").bind(room.as_bytes().as_slice()).execute(db).await?;
+pub(crate) fn remove(db: &Connection, room: &RoomId) -> Result<(), VaultError> {
+    db.run("DELETE FROM rooms WHERE room = ?", params![room.as_bytes()])?;
     Ok(())
 }
 
@@ -435,71 +391,57 @@ macro_rules! listed {
 }
 
 /// Returns all rooms except the device room, the last used one first.
-pub(crate) async fn list(db: &mut SqliteConnection) -> Result<Vec<ListedRoom>, VaultError> {
-    sql::query(listed!("true")).fetch_all(db).await?.iter().map(read_listed).collect()
+pub(crate) fn list(db: &Connection) -> Result<Vec<ListedRoom>, VaultError> {
+    db.all(listed!("true"), &[], read_listed)
 }
 
 /// Returns one room as [`list`] does.
-pub(crate) async fn listed(
-    db: &mut SqliteConnection,
-    room: &RoomId,
-) -> Result<Option<ListedRoom>, VaultError> {
-    let row = sql::query(listed!("rooms.room = (SELECT coalesce(chat, room) FROM rooms WHERE room = ?)"))
-        .bind(room.as_bytes().as_slice())
-        .fetch_optional(db)
-        .await?;
-    row.as_ref().map(read_listed).transpose()
+pub(crate) fn listed(db: &Connection, room: &RoomId) -> Result<Option<ListedRoom>, VaultError> {
+    db.optional(
+        listed!("rooms.room = (SELECT coalesce(chat, room) FROM rooms WHERE room = ?)"),
+        params![room.as_bytes()],
+        read_listed,
+    )
 }
 
-pub(super) fn read_listed(row: &SqliteRow) -> Result<ListedRoom, VaultError> {
+pub(super) fn read_listed(row: &Row<'_>) -> Result<ListedRoom, VaultError> {
     Ok(ListedRoom {
         row: read(row)?,
         awaited: optional_number(row, "awaited")?.is_some_and(|awaited| awaited > 0),
         alias: optional_name(row, "alias")?,
-        name: row.try_get("name")?,
+        name: row.get("name")?,
         members: number(row, "members")?,
         unread: number(row, "unread")?,
         last: Some(number(row, "last")?).filter(|last| *last > 0),
         muted_until: optional_number(row, "muted_until")?.map(Millis),
         archived: number(row, "archived")? == 1,
         marked_unread: number(row, "marked_unread")? == 1,
-        draft: row.try_get("draft")?,
+        draft: row.get("draft")?,
         retention_days: optional_number(row, "retention_days")?,
         last_seen: optional_number(row, "last_seen")?.map(Millis),
     })
 }
 
 /// Stores the group info of a new room, until its hub has it.
-pub(crate) async fn insert_unpublished(
-    db: &mut SqliteConnection,
+pub(crate) fn insert_unpublished(
+    db: &Connection,
     room: &RoomId,
     group_info: &[u8],
 ) -> Result<(), VaultError> {
-    sql::query("INSERT INTO publications (room, group_info) VALUES (?, ?)")
-        .bind(room.as_bytes().as_slice())
-        .bind(group_info)
-        .execute(db)
-        .await?;
+    db.run(
+        "INSERT INTO publications (room, group_info) VALUES (?, ?)",
+        params![room.as_bytes(), group_info],
+    )?;
     Ok(())
 }
 
 /// Returns the group info of a room that is not published yet.
-pub(crate) async fn unpublished_group_info(
-    db: &mut SqliteConnection,
-    room: &RoomId,
-) -> Result<Option<Vec<u8>>, VaultError> {
-    let row = sql::query("SELECT group_info FROM publications WHERE room = ?")
-        .bind(room.as_bytes().as_slice())
-        .fetch_optional(db)
-        .await?;
-    Ok(row.map(|row| row.try_get("group_info")).transpose()?)
+pub(crate) fn unpublished_group_info(db: &Connection, room: &RoomId) -> Result<Option<Vec<u8>>, VaultError> {
+    db.optional("SELECT group_info FROM publications WHERE room = ?", params![room.as_bytes()], first)
 }
 
 /// Deletes the group info of a room that was published or closed.
-pub(crate) async fn remove_unpublished(db: &mut SqliteConnection, room: &RoomId) -> Result<(), VaultError> {
-    sql::query("DELETE FROM publications WHERE room = ?")
-        .bind(room.as_bytes().as_slice())
-        .execute(db)
-        .await?;
+pub(crate) fn remove_unpublished(db: &Connection, room: &RoomId) -> Result<(), VaultError> {
+    db.run("DELETE FROM publications WHERE room = ?", params![room.as_bytes()])?;
     Ok(())
 }

@@ -2,12 +2,13 @@
 
 use posthouse_spec::limits::RETENTION_MS;
 use posthouse_spec::{CommitHash, Epoch, Millis, RoomId};
+use rusqlite::{Connection, Row, params};
 
 use super::room::RoomRow;
 use crate::error::VaultError;
 use crate::model::room_summary::RoomState;
 use crate::vault::db::columns::{id, int, number, optional_number};
-use crate::vault::db::sql::{self, SqliteConnection, SqliteRow};
+use crate::vault::db::sql::{Sql as _, first};
 
 /// Number of commits of a room whose hashes are kept.
 const MAX_COMMITS: u64 = 64;
@@ -24,73 +25,56 @@ pub(crate) struct SuspectRoom {
 }
 
 /// Stores the hash of the commit that ended an epoch. Only consecutive ones are kept.
-pub(crate) async fn log_commit(
-    db: &mut SqliteConnection,
+pub(crate) fn log_commit(
+    db: &Connection,
     room: &RoomId,
     epoch: Epoch,
     hash: &CommitHash,
 ) -> Result<(), VaultError> {
-    sql::query(
+    db.run(
         "DELETE FROM commit_log WHERE room = ?1 AND (epoch >= ?2 OR epoch <= ?2 - ?3
          OR NOT EXISTS (SELECT 1 FROM commit_log WHERE room = ?1 AND epoch = ?2 - 1))",
-    )
-    .bind(room.as_bytes().as_slice())
-    .bind(int(epoch.0))
-    .bind(int(MAX_COMMITS))
-    .execute(&mut *db)
-    .await?;
-    sql::query("INSERT INTO commit_log VALUES (?, ?, ?)")
-        .bind(room.as_bytes().as_slice())
-        .bind(int(epoch.0))
-        .bind(hash.as_bytes().as_slice())
-        .execute(db)
-        .await?;
+        params![room.as_bytes(), int(epoch.0), int(MAX_COMMITS)],
+    )?;
+    db.run(
+        "INSERT INTO commit_log VALUES (?, ?, ?)",
+        params![room.as_bytes(), int(epoch.0), hash.as_bytes()],
+    )?;
     Ok(())
 }
 
 /// Returns the hashes of a room's last commits, oldest first.
-pub(crate) async fn commits(db: &mut SqliteConnection, room: &RoomId) -> Result<Vec<CommitHash>, VaultError> {
-    let rows = sql::query("SELECT hash FROM commit_log WHERE room = ? ORDER BY epoch")
-        .bind(room.as_bytes().as_slice());
-    rows.fetch_all(db).await?.iter().map(|row| id(row, "hash", CommitHash::from_slice)).collect()
+pub(crate) fn commits(db: &Connection, room: &RoomId) -> Result<Vec<CommitHash>, VaultError> {
+    db.all("SELECT hash FROM commit_log WHERE room = ? ORDER BY epoch", params![room.as_bytes()], |row| {
+        id(row, "hash", CommitHash::from_slice)
+    })
 }
 
 /// Checks whether this device has ended an epoch with another commit.
-pub(crate) async fn has_other_commit(
-    db: &mut SqliteConnection,
+pub(crate) fn has_other_commit(
+    db: &Connection,
     room: &RoomId,
     epoch: Epoch,
     hash: &CommitHash,
 ) -> Result<bool, VaultError> {
-    let query = sql::query_scalar(
+    db.one(
         "SELECT EXISTS (SELECT 1 FROM commit_log WHERE room = ? AND epoch = ? AND hash <> ?)",
-    );
-    Ok(query
-        .bind(room.as_bytes().as_slice())
-        .bind(int(epoch.0))
-        .bind(hash.as_bytes().as_slice())
-        .fetch_one(db)
-        .await?)
+        params![room.as_bytes(), int(epoch.0), hash.as_bytes()],
+        first,
+    )
 }
 
 /// Suspects one active group, or all.
-pub(crate) async fn suspect(
-    db: &mut SqliteConnection,
-    room: Option<&RoomId>,
-    now: Millis,
-) -> Result<(), VaultError> {
-    sql::query(
+pub(crate) fn suspect(db: &Connection, room: Option<&RoomId>, now: Millis) -> Result<(), VaultError> {
+    db.run(
         "INSERT OR IGNORE INTO suspect_rooms SELECT room, NULL, ?2, 0 FROM rooms
          WHERE room = coalesce(?1, room) AND kind IN (2, 3) AND state = 'active' AND current IS NULL",
-    )
-    .bind(room.map(|room| room.as_bytes().as_slice()))
-    .bind(int(now.0))
-    .execute(db)
-    .await?;
+        params![room.map(|room| room.as_bytes().as_slice()), int(now.0)],
+    )?;
     Ok(())
 }
 
-fn read_suspect(row: &SqliteRow) -> Result<SuspectRoom, VaultError> {
+fn read_suspect(row: &Row<'_>) -> Result<SuspectRoom, VaultError> {
     Ok(SuspectRoom {
         room: id(row, "room", RoomId::from_slice)?,
         kept: optional_number(row, "kept")?.map(Epoch),
@@ -99,114 +83,99 @@ fn read_suspect(row: &SqliteRow) -> Result<SuspectRoom, VaultError> {
     })
 }
 
-pub(crate) async fn find_suspect(
-    db: &mut SqliteConnection,
-    room: &RoomId,
-) -> Result<Option<SuspectRoom>, VaultError> {
-    let row = sql::query("SELECT * FROM suspect_rooms WHERE room = ?").bind(room.as_bytes().as_slice());
-    row.fetch_optional(db).await?.as_ref().map(read_suspect).transpose()
+pub(crate) fn find_suspect(db: &Connection, room: &RoomId) -> Result<Option<SuspectRoom>, VaultError> {
+    db.optional("SELECT * FROM suspect_rooms WHERE room = ?", params![room.as_bytes()], read_suspect)
 }
 
 /// Returns the suspect rooms that no successor has replaced.
-pub(crate) async fn suspects(db: &mut SqliteConnection) -> Result<Vec<SuspectRoom>, VaultError> {
-    let rows =
-        sql::query("SELECT s.* FROM suspect_rooms s CROSS JOIN rooms r USING (room) WHERE r.current IS NULL");
-    rows.fetch_all(db).await?.iter().map(read_suspect).collect()
+pub(crate) fn suspects(db: &Connection) -> Result<Vec<SuspectRoom>, VaultError> {
+    db.all(
+        "SELECT s.* FROM suspect_rooms s CROSS JOIN rooms r USING (room) WHERE r.current IS NULL",
+        &[],
+        read_suspect,
+    )
 }
 
-pub(crate) async fn set_kept(
-    db: &mut SqliteConnection,
-    room: &RoomId,
-    kept: Epoch,
-    due: Millis,
-) -> Result<(), VaultError> {
-    sql::query("UPDATE suspect_rooms SET kept = ?, due = ? WHERE room = ?")
-        .bind(int(kept.0))
-        .bind(int(due.0))
-        .bind(room.as_bytes().as_slice())
-        .execute(db)
-        .await?;
+pub(crate) fn set_kept(db: &Connection, room: &RoomId, kept: Epoch, due: Millis) -> Result<(), VaultError> {
+    db.run(
+        "UPDATE suspect_rooms SET kept = ?, due = ? WHERE room = ?",
+        params![int(kept.0), int(due.0), room.as_bytes()],
+    )?;
     Ok(())
 }
 
-pub(crate) async fn end_suspicion(db: &mut SqliteConnection, room: &RoomId) -> Result<(), VaultError> {
-    sql::query("DELETE FROM suspect_rooms WHERE room = ?")
-        .bind(room.as_bytes().as_slice())
-        .execute(db)
-        .await?;
+pub(crate) fn end_suspicion(db: &Connection, room: &RoomId) -> Result<(), VaultError> {
+    db.run("DELETE FROM suspect_rooms WHERE room = ?", params![room.as_bytes()])?;
     Ok(())
 }
 
 /// Returns how often this device has asked for a room that it lacks, and when it asks next.
-pub(crate) async fn find_lacking(
-    db: &mut SqliteConnection,
-    room: &RoomId,
-) -> Result<Option<(u64, Millis)>, VaultError> {
-    let row = sql::query("SELECT * FROM lacking_rooms WHERE room = ?").bind(room.as_bytes().as_slice());
-    row.fetch_optional(db)
-        .await?
-        .map(|row| Ok((number(&row, "attempts")?, Millis(number(&row, "due")?))))
-        .transpose()
+pub(crate) fn find_lacking(db: &Connection, room: &RoomId) -> Result<Option<(u64, Millis)>, VaultError> {
+    db.optional("SELECT * FROM lacking_rooms WHERE room = ?", params![room.as_bytes()], |row| {
+        Ok((number(row, "attempts")?, Millis(number(row, "due")?)))
+    })
 }
 
-pub(crate) async fn put_lacking(
-    db: &mut SqliteConnection,
+pub(crate) fn put_lacking(
+    db: &Connection,
     room: &RoomId,
     attempts: u64,
     due: Millis,
 ) -> Result<(), VaultError> {
-    sql::query("INSERT OR REPLACE INTO lacking_rooms VALUES (?, ?, ?)")
-        .bind(room.as_bytes().as_slice())
-        .bind(int(attempts))
-        .bind(int(due.0))
-        .execute(db)
-        .await?;
+    db.run(
+        "INSERT OR REPLACE INTO lacking_rooms VALUES (?, ?, ?)",
+        params![room.as_bytes(), int(attempts), int(due.0)],
+    )?;
     Ok(())
 }
 
 /// Records that this device has joined a room that it lacked.
-pub(crate) async fn end_lacking(db: &mut SqliteConnection, room: &RoomId) -> Result<(), VaultError> {
+pub(crate) fn end_lacking(db: &Connection, room: &RoomId) -> Result<(), VaultError> {
     for statement in ["DELETE FROM lacking_rooms WHERE room = ?", "DELETE FROM suspect_rooms WHERE room = ?"]
     {
-        sql::query(statement).bind(room.as_bytes().as_slice()).execute(&mut *db).await?;
+        db.run(statement, params![room.as_bytes()])?;
     }
     Ok(())
 }
 
 /// Returns the time of the next comparison of all rooms.
-pub(crate) async fn due(db: &mut SqliteConnection) -> Result<Millis, VaultError> {
-    let row = sql::query("SELECT coalesce(min(due), 0) AS due FROM roster_check").fetch_one(db).await?;
-    Ok(Millis(number(&row, "due")?))
+pub(crate) fn due(db: &Connection) -> Result<Millis, VaultError> {
+    db.one("SELECT coalesce(min(due), 0) AS due FROM roster_check", &[], |row| {
+        Ok(Millis(number(row, "due")?))
+    })
 }
 
-pub(crate) async fn set_due(db: &mut SqliteConnection, due: Millis) -> Result<(), VaultError> {
-    sql::query("INSERT INTO roster_check (id, due) VALUES (1, ?1) ON CONFLICT DO UPDATE SET due = ?1")
-        .bind(int(due.0))
-        .execute(db)
-        .await?;
+pub(crate) fn set_due(db: &Connection, due: Millis) -> Result<(), VaultError> {
+    db.run(
+        "INSERT INTO roster_check (id, due) VALUES (1, ?1) ON CONFLICT DO UPDATE SET due = ?1",
+        params![int(due.0)],
+    )?;
     Ok(())
 }
 
 /// Lets the next comparison happen by a time at the latest.
-pub(crate) async fn hasten(db: &mut SqliteConnection, due: Millis) -> Result<(), VaultError> {
-    sql::query("UPDATE roster_check SET due = min(due, ?)").bind(int(due.0)).execute(db).await?;
+pub(crate) fn hasten(db: &Connection, due: Millis) -> Result<(), VaultError> {
+    db.run("UPDATE roster_check SET due = min(due, ?)", params![int(due.0)])?;
     Ok(())
 }
 
 /// Records that all rooms were compared.
-pub(crate) async fn set_done(db: &mut SqliteConnection, now: Millis) -> Result<(), VaultError> {
-    sql::query("UPDATE roster_check SET done = ?").bind(int(now.0)).execute(db).await?;
+pub(crate) fn set_done(db: &Connection, now: Millis) -> Result<(), VaultError> {
+    db.run("UPDATE roster_check SET done = ?", params![int(now.0)])?;
     Ok(())
 }
 
 /// Checks whether the last comparison is so long ago that mail may have expired since.
-pub(crate) async fn has_been_away(db: &mut SqliteConnection, now: Millis) -> Result<bool, VaultError> {
+pub(crate) fn has_been_away(db: &Connection, now: Millis) -> Result<bool, VaultError> {
     const MARGIN_MS: u64 = 24 * 60 * 60 * 1_000;
-    let query = sql::query_scalar("SELECT EXISTS (SELECT 1 FROM roster_check WHERE done < ?)");
-    Ok(query.bind(int(now.0.saturating_sub(RETENTION_MS - MARGIN_MS))).fetch_one(db).await?)
+    db.one(
+        "SELECT EXISTS (SELECT 1 FROM roster_check WHERE done < ?)",
+        params![int(now.0.saturating_sub(RETENTION_MS - MARGIN_MS))],
+        first,
+    )
 }
 
 /// Checks whether this device can send in a room: it is active, and no commits seem to be lost.
-pub(crate) async fn is_intact(db: &mut SqliteConnection, room: &RoomRow) -> Result<bool, VaultError> {
-    Ok(room.state == RoomState::Active && find_suspect(db, &room.room).await?.is_none())
+pub(crate) fn is_intact(db: &Connection, room: &RoomRow) -> Result<bool, VaultError> {
+    Ok(room.state == RoomState::Active && find_suspect(db, &room.room)?.is_none())
 }

@@ -10,6 +10,7 @@ use posthouse_spec::Epoch;
 use posthouse_spec::limits::MAX_ANCESTORS;
 use posthouse_spec::room::Role;
 use posthouse_spec::{AccountId, Domain, Millis, RoomId};
+use rusqlite::{Connection, params};
 use serde::{Deserialize, Serialize};
 
 use super::claimed_ancestors;
@@ -19,7 +20,7 @@ use crate::vault::account::records;
 use crate::vault::account::records::Record;
 use crate::vault::db::columns::id;
 use crate::vault::db::columns::json_column;
-use crate::vault::db::sql::{self, SqliteConnection};
+use crate::vault::db::sql::{Sql as _, first};
 
 /// Beginning of the names of these records.
 pub(crate) const PREFIX: &str = "successor/";
@@ -101,29 +102,29 @@ pub(crate) fn read(record: &Record) -> Option<(RoomId, Succession)> {
     ))
 }
 
-pub(crate) async fn find(db: &mut SqliteConnection, room: &RoomId) -> Result<Option<Succession>, VaultError> {
-    Ok(records::find(db, &format!("{PREFIX}{room}")).await?.and_then(|record| Some(read(&record)?.1)))
+pub(crate) fn find(db: &Connection, room: &RoomId) -> Result<Option<Succession>, VaultError> {
+    Ok(records::find(db, &format!("{PREFIX}{room}"))?.and_then(|record| Some(read(&record)?.1)))
 }
 
 /// Stores that the account follows a successor. Without a time it is a guess, which the record of another device replaces.
-pub(crate) async fn put(
-    db: &mut SqliteConnection,
+pub(crate) fn put(
+    db: &Connection,
     room: &RoomId,
     succession: &Succession,
     now: Option<Millis>,
 ) -> Result<(), VaultError> {
     let (name, value) = (format!("{PREFIX}{room}"), json_column(&Some(succession))?);
     match now {
-        Some(now) => records::set(db, &name, value, now).await,
-        None => records::merge(db, &Record { name, time: Millis(0), value }).await.map(drop),
+        Some(now) => records::set(db, &name, value, now),
+        None => records::merge(db, &Record { name, time: Millis(0), value }).map(drop),
     }
 }
 
 /// Returns the rooms from which a successor descends, newest first.
-pub(crate) async fn ancestors(db: &mut SqliteConnection, room: &RoomId) -> Result<Vec<RoomId>, VaultError> {
+pub(crate) fn ancestors(db: &Connection, room: &RoomId) -> Result<Vec<RoomId>, VaultError> {
     let mut rooms = Vec::new();
     while rooms.len() < MAX_ANCESTORS
-        && let Some(succession) = find(db, rooms.last().unwrap_or(room)).await?
+        && let Some(succession) = find(db, rooms.last().unwrap_or(room))?
     {
         rooms.extend(succession.skipped);
         rooms.push(succession.previous);
@@ -133,13 +134,10 @@ pub(crate) async fn ancestors(db: &mut SqliteConnection, room: &RoomId) -> Resul
 }
 
 /// Returns the ancestors of a room without the skipped ones, which are only an inviter's claim.
-pub(crate) async fn followed_from(
-    db: &mut SqliteConnection,
-    room: &RoomId,
-) -> Result<Vec<RoomId>, VaultError> {
+pub(crate) fn followed_from(db: &Connection, room: &RoomId) -> Result<Vec<RoomId>, VaultError> {
     let mut rooms = Vec::new();
     while rooms.len() < MAX_ANCESTORS
-        && let Some(succession) = find(db, rooms.last().unwrap_or(room)).await?
+        && let Some(succession) = find(db, rooms.last().unwrap_or(room))?
     {
         rooms.push(succession.previous);
     }
@@ -147,24 +145,25 @@ pub(crate) async fn followed_from(
 }
 
 /// Returns the ancestors of a room as the whole group knows them: with those from before this account's time, and without rivals.
-pub(crate) async fn descent(db: &mut SqliteConnection, room: &RoomId) -> Result<Vec<RoomId>, VaultError> {
+pub(crate) fn descent(db: &Connection, room: &RoomId) -> Result<Vec<RoomId>, VaultError> {
     let mut rooms = vec![*room];
-    for ancestor in ancestors(db, room).await? {
-        if find(db, rooms.last().unwrap_or(room)).await?.is_some_and(|found| found.is_rival) {
+    for ancestor in ancestors(db, room)? {
+        if find(db, rooms.last().unwrap_or(room))?.is_some_and(|found| found.is_rival) {
             break;
         }
         rooms.push(ancestor);
     }
-    rooms.extend(claimed_ancestors::of(db, rooms.last().unwrap_or(room)).await?.into_vec());
+    rooms.extend(claimed_ancestors::of(db, rooms.last().unwrap_or(room))?.into_vec());
     Ok(rooms.into_iter().skip(1).take(MAX_ANCESTORS).collect())
 }
 
 /// Checks whether a room is a successor, even if this account has joined the group in it.
-pub(crate) async fn has_moved(db: &mut SqliteConnection, room: &RoomId) -> Result<bool, VaultError> {
-    let query = sql::query_scalar(
+pub(crate) fn has_moved(db: &Connection, room: &RoomId) -> Result<bool, VaultError> {
+    db.one(
         "SELECT EXISTS (SELECT 1 FROM rooms WHERE room = ?1 AND chat NOT NULL) OR ?1 IN (SELECT room FROM claimed_ancestors)",
-    );
-    Ok(query.bind(room.as_bytes().as_slice()).fetch_one(db).await?)
+        params![room.as_bytes()],
+        first,
+    )
 }
 
 /// Checks whether a room wins against another one. Each comes with its ancestors, and they must have a room in common.
@@ -177,63 +176,50 @@ pub(crate) fn wins(ours: &[RoomId], theirs: &[RoomId]) -> bool {
 }
 
 /// Returns the rooms of a group other than its current one, newest first.
-pub(crate) async fn former_rooms(
-    db: &mut SqliteConnection,
-    chat: &RoomId,
-) -> Result<Vec<RoomId>, VaultError> {
-    let rows = sql::query(
+pub(crate) fn former_rooms(db: &Connection, chat: &RoomId) -> Result<Vec<RoomId>, VaultError> {
+    db.all(
         "SELECT room FROM rooms WHERE (room = ?1 OR chat = ?1) AND current IS NOT NULL ORDER BY created DESC",
+        params![chat.as_bytes()],
+        |row| id(row, "room", RoomId::from_slice),
     )
-    .bind(chat.as_bytes().as_slice());
-    rows.fetch_all(db).await?.iter().map(|row| id(row, "room", RoomId::from_slice)).collect()
 }
 
 /// Derives `chat` and `current` of all rooms from the records.
-pub(crate) async fn link(db: &mut SqliteConnection) -> Result<(), VaultError> {
-    let followed: BTreeMap<_, _> =
-        records::beginning_with(&mut *db, PREFIX).await?.iter().filter_map(read).collect();
+pub(crate) fn link(db: &Connection) -> Result<(), VaultError> {
+    let followed: BTreeMap<_, _> = records::beginning_with(db, PREFIX)?.iter().filter_map(read).collect();
     let mut all = BTreeMap::new();
     for (room, mut succession) in followed.clone() {
         // Only another device of the account may have been in the previous room.
         while succession.skipped.len() < MAX_ANCESTORS
             && let Some(missed) = followed.get(&succession.previous)
-            && !is_here(db, &succession.previous).await?
+            && !is_here(db, &succession.previous)?
         {
             succession.skipped.push(succession.previous);
             succession.skipped.extend(&missed.skipped);
             (succession.previous, succession.is_rival) = (missed.previous, missed.is_rival);
         }
-        let fits: bool = sql::query_scalar(
+        let fits: bool = db.one(
             "SELECT EXISTS (SELECT 1 FROM rooms s, rooms p
-                 WHERE s.room = ? AND s.hub = ? AND p.room = ? AND s.kind = p.kind AND s.kind NOT IN (1, 4))",
-        )
-        .bind(room.as_bytes().as_slice())
-        .bind(succession.hub.as_str())
-        .bind(succession.previous.as_bytes().as_slice())
-        .fetch_one(&mut *db)
-        .await?;
+             WHERE s.room = ? AND s.hub = ? AND p.room = ? AND s.kind = p.kind AND s.kind NOT IN (1, 4))",
+            params![room.as_bytes(), succession.hub.as_str(), succession.previous.as_bytes()],
+            first,
+        )?;
         if fits {
             all.insert(room, succession);
         }
     }
-    sql::query("UPDATE rooms SET current = NULL WHERE current NOT IN (SELECT room FROM rooms)")
-        .execute(&mut *db)
-        .await?;
+    db.run("UPDATE rooms SET current = NULL WHERE current NOT IN (SELECT room FROM rooms)", &[])?;
     let rooms: BTreeSet<RoomId> =
         all.iter().flat_map(|(room, succession)| [*room, succession.previous]).collect();
     for room in rooms {
         let Some(first) = first_room(&all, room) else { continue };
         let (chat, current) = (chat_room(&all, first), current_room(&all, first));
-        let changed = sql::query(
+        let changed = db.run(
             "UPDATE rooms SET chat = nullif(?2, ?1), current = nullif(?3, ?1)
              WHERE room = ?1 AND (coalesce(chat, ?1) <> ?2 OR coalesce(current, ?1) <> ?3)",
-        )
-        .bind(room.as_bytes().as_slice())
-        .bind(chat.as_bytes().as_slice())
-        .bind(current.as_bytes().as_slice())
-        .execute(&mut *db)
-        .await?;
-        if changed.rows_affected() > 0 && room != chat {
+            params![room.as_bytes(), chat.as_bytes(), current.as_bytes()],
+        )?;
+        if changed > 0 && room != chat {
             // A newcomer or a recovered device can be in two rooms before it learns that they are one group.
             for statement in [
                 "UPDATE OR IGNORE messages SET room = ? WHERE room = ? AND kind <> 'control'",
@@ -244,59 +230,50 @@ pub(crate) async fn link(db: &mut SqliteConnection) -> Result<(), VaultError> {
                 "INSERT OR IGNORE INTO room_infos (room, version, id, name, description, picture)
                  SELECT ?, version, id, name, description, picture FROM room_infos WHERE room = ?",
             ] {
-                sql::query(statement)
-                    .bind(chat.as_bytes().as_slice())
-                    .bind(room.as_bytes().as_slice())
-                    .execute(&mut *db)
-                    .await?;
+                db.run(statement, params![chat.as_bytes(), room.as_bytes()])?;
             }
         }
     }
     // Nobody adds a device to a former room.
-    sql::query("UPDATE rooms SET awaited = NULL WHERE current IS NOT NULL AND awaited IS NOT NULL")
-        .execute(&mut *db)
-        .await?;
-    let healing = sql::query("SELECT room FROM healing JOIN rooms USING (room) WHERE current IS NOT NULL");
-    for row in healing.fetch_all(&mut *db).await? {
-        let room = id(&row, "room", RoomId::from_slice)?;
-        if !is_set_aside(db, &room).await? {
-            sql::query("DELETE FROM healing WHERE room = ?")
-                .bind(room.as_bytes().as_slice())
-                .execute(&mut *db)
-                .await?;
+    db.run("UPDATE rooms SET awaited = NULL WHERE current IS NOT NULL AND awaited IS NOT NULL", &[])?;
+    let former_rooms =
+        db.all("SELECT room FROM healing JOIN rooms USING (room) WHERE current IS NOT NULL", &[], |row| {
+            id(row, "room", RoomId::from_slice)
+        })?;
+    for room in former_rooms {
+        if !is_set_aside(db, &room)? {
+            db.run("DELETE FROM healing WHERE room = ?", params![room.as_bytes()])?;
         }
     }
     Ok(())
 }
 
-pub(crate) async fn is_set_aside(db: &mut SqliteConnection, room: &RoomId) -> Result<bool, VaultError> {
-    Ok(find(db, room).await?.is_some_and(|succession| succession.is_set_aside))
+pub(crate) fn is_set_aside(db: &Connection, room: &RoomId) -> Result<bool, VaultError> {
+    Ok(find(db, room)?.is_some_and(|succession| succession.is_set_aside))
 }
 
 /// Returns the room that would be the current one if `current` were set aside.
-pub(crate) async fn runner_up(db: &mut SqliteConnection, current: &RoomId) -> Result<RoomId, VaultError> {
+pub(crate) fn runner_up(db: &Connection, current: &RoomId) -> Result<RoomId, VaultError> {
     let mut all = BTreeMap::new();
-    for (room, mut succession) in records::beginning_with(&mut *db, PREFIX).await?.iter().filter_map(read) {
-        succession.is_set_aside |= room == *current || !is_here(db, &room).await?;
+    for (room, mut succession) in records::beginning_with(db, PREFIX)?.iter().filter_map(read) {
+        succession.is_set_aside |= room == *current || !is_here(db, &room)?;
         all.insert(room, succession);
     }
     Ok(first_room(&all, *current).map_or(*current, |first| current_room(&all, first)))
 }
 
-async fn is_here(db: &mut SqliteConnection, room: &RoomId) -> Result<bool, VaultError> {
-    let query = sql::query_scalar("SELECT EXISTS (SELECT 1 FROM rooms WHERE room = ?)");
-    Ok(query.bind(room.as_bytes().as_slice()).fetch_one(db).await?)
+fn is_here(db: &Connection, room: &RoomId) -> Result<bool, VaultError> {
+    db.one("SELECT EXISTS (SELECT 1 FROM rooms WHERE room = ?)", params![room.as_bytes()], first)
 }
 
 /// Checks whether a successor would lose against one that the account follows already.
-pub(crate) async fn would_lose(
-    db: &mut SqliteConnection,
+pub(crate) fn would_lose(
+    db: &Connection,
     current: &RoomId,
     id: RoomId,
     succession: &Succession,
 ) -> Result<bool, VaultError> {
-    let mut all: BTreeMap<_, _> =
-        records::beginning_with(db, PREFIX).await?.iter().filter_map(read).collect();
+    let mut all: BTreeMap<_, _> = records::beginning_with(db, PREFIX)?.iter().filter_map(read).collect();
     all.insert(id, succession.clone());
     Ok(first_room(&all, id).is_some()
         && first_room(&all, id) == first_room(&all, *current)
@@ -348,11 +325,11 @@ fn way_to(
 }
 
 /// Returns the successors that an account has founded without being an owner.
-pub(crate) async fn founded_below_owner(
-    db: &mut SqliteConnection,
+pub(crate) fn founded_below_owner(
+    db: &Connection,
     founder: &AccountId,
 ) -> Result<Vec<(RoomId, Succession)>, VaultError> {
-    let all = records::beginning_with(db, PREFIX).await?;
+    let all = records::beginning_with(db, PREFIX)?;
     let founded = all
         .iter()
         .filter_map(read)

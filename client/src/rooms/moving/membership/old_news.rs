@@ -30,7 +30,7 @@ pub(crate) struct OldNews {
 
 impl OldNews {
     /// Looks at the accounts `before` and `after` a commit whose decisions are not stored yet.
-    pub(crate) async fn of(
+    pub(crate) fn of(
         tx: &mut ClientTx<'_>,
         room: &RoomRow,
         (before, after): (&BTreeSet<AccountId>, &BTreeSet<AccountId>),
@@ -43,9 +43,9 @@ impl OldNews {
         if before == after || !room.is_group() || !room.is_current() {
             return Ok(old);
         }
-        let (absent, admitted) = (statements::absent(db, room).await?, member_since::last(db, room).await?);
+        let (absent, admitted) = (statements::absent(db, room)?, member_since::last(db, room)?);
         for account in before.symmetric_difference(after) {
-            let known = memberships::of(db, &room.chat, account).await?;
+            let known = memberships::of(db, &room.chat, account)?;
             let skew = if before.contains(account) { CLOCK_SKEW_MS } else { 0 };
             if absent.contains(account) && known.membership.time < admitted {
                 old.earlier.insert(*account);
@@ -62,7 +62,7 @@ impl OldNews {
     }
 
     /// Corrects the chat. Returns the accounts `before` the commit, changed so that the old news is no difference.
-    pub(crate) async fn show(
+    pub(crate) fn show(
         mut self,
         tx: &mut ClientTx<'_>,
         room: &RoomRow,
@@ -75,17 +75,16 @@ impl OldNews {
                 &room.chat,
                 notice,
                 self.time.unwrap_or(Millis(0)),
-            )
-            .await?;
+            )?;
         }
         for account in self.returning {
-            if memberships::is_out(tx.vault.db()?, &room.chat, &account).await? {
+            if memberships::is_out(tx.vault.db()?, &room.chat, &account)? {
                 self.earlier.insert(account);
             }
         }
         if let Some(account) = self.earlier.first().copied() {
             let notice = ChatNotice::Arrived { account, others: self.earlier.len() as u64 - 1 };
-            room_events::put_dated_notice(tx, &room.room, notice, self.time).await?;
+            room_events::put_dated_notice(tx, &room.room, notice, self.time)?;
         }
         Ok(&(before ^ &self.removed) | &self.earlier)
     }

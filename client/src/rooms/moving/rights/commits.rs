@@ -19,7 +19,7 @@ use crate::vault::rooms::room::RoomRow;
 use crate::vault::rooms::{decided_rights, memberships, room, successors};
 
 /// Returns the decisions of a commit by which this device sets the context `new`.
-pub(crate) async fn date(
+pub(crate) fn date(
     tx: &mut ClientTx<'_>,
     room: &RoomRow,
     new: &RoomContext,
@@ -29,20 +29,20 @@ pub(crate) async fn date(
     let rights = Right::between(tx.vault.room(&room.room)?.0.context(), new);
     let db = tx.vault.db()?;
     // Whatever the clock says, a new decision is later than those from before this device has entered.
-    let now = now.max(memberships::of(db, &room.chat, &own).await?.membership.time.after(1));
+    let now = now.max(memberships::of(db, &room.chat, &own)?.membership.time.after(1));
     let mut dated = Vec::new();
     for right in rights {
-        let known = decided_rights::find(db, &room.chat, right).await?;
+        let known = decided_rights::find(db, &room.chat, right)?;
         // A role ends with the membership, however late a commit shows that.
         let ended = match right {
-            Right::Role(account, Role::Member) => Some(memberships::of(db, &room.chat, &account).await?),
+            Right::Role(account, Role::Member) => Some(memberships::of(db, &room.chat, &account)?),
             _ => None,
         };
         let decided = ended.filter(MembershipRow::is_out).map_or(now, |ended| ended.membership.time);
         let time = match known {
             Some(known) if is_repetition && known.right == right => known.time,
             // An acting owner who steps down decides nothing.
-            _ if right.account() == Some(own) && !owners::is_owner(db, &room.room, &own).await? => Millis(0),
+            _ if right.account() == Some(own) && !owners::is_owner(db, &room.room, &own)? => Millis(0),
             _ => decided.max(rules::after(known.as_ref())),
         };
         dated.push(right.dated(time));
@@ -51,7 +51,7 @@ pub(crate) async fn date(
 }
 
 /// Learns the decisions of a member's commit in any room of a group. `time` is the hub's.
-pub(crate) async fn take(
+pub(crate) fn take(
     tx: &mut ClientTx<'_>,
     room: &RoomRow,
     (by, time): (&Member, Millis),
@@ -64,17 +64,16 @@ pub(crate) async fn take(
     // In the current room, its policy has checked the author's right.
     if !room.is_current() && !rights.is_empty() {
         let db = tx.vault.db()?;
-        let Some(context) = owners::decided_context(db, &room.current).await? else { return Ok(()) };
-        let belongs = memberships::belongs(db, room, &by.account).await?;
-        is_missed = lineage::missed_since(db, &room.room, &room.current)
-            .await?
-            .is_some_and(|since| since <= commit.epoch);
-        let completed = repeat::completed(tx, room, context.clone()).await?;
+        let Some(context) = owners::decided_context(db, &room.current)? else { return Ok(()) };
+        let belongs = memberships::belongs(db, room, &by.account)?;
+        is_missed =
+            lineage::missed_since(db, &room.room, &room.current)?.is_some_and(|since| since <= commit.epoch);
+        let completed = repeat::completed(tx, room, context.clone())?;
         rights.retain(|right| belongs && right.may_be_set(&completed, &by.account));
         let role = completed.role(&by.account);
         if role > context.role(&by.account)
             && let Some(promotion) =
-                decided_rights::find(tx.vault.db()?, &room.chat, Right::Role(by.account, role)).await?
+                decided_rights::find(tx.vault.db()?, &room.chat, Right::Role(by.account, role))?
         {
             // The commit counts as far as its author's missed promotion does, even after a later role has replaced that one.
             author = promotion.author;
@@ -82,26 +81,25 @@ pub(crate) async fn take(
     }
     let db = tx.vault.db()?;
     for right in rights {
-        let known = decided_rights::find(db, &room.chat, right).await?;
+        let known = decided_rights::find(db, &room.chat, right)?;
         let stated = stated.iter().find(|stated| Right::stated(stated) == Some(right));
         let mut time = stated.map_or(time, |stated| rules::believed(stated.time, known.as_ref(), time));
         if right.account() == Some(by.account)
-            && !right.may_be_set(&owners::as_decided(db, &room.room, old.clone()).await?, &by.account)
+            && !right.may_be_set(&owners::as_decided(db, &room.room, old.clone())?, &by.account)
         {
             // An acting owner must not escape a demotion by stepping down after it.
             time = Millis(0);
-        } else if room.is_current() && (stated.is_none() || !successors::has_moved(db, &room.room).await?) {
+        } else if room.is_current() && (stated.is_none() || !successors::has_moved(db, &room.room)?) {
             // Where nobody repeats old decisions, the order of the commits is more reliable than the clocks.
             time = time.max(rules::after(known.as_ref()));
         }
         let decided = DecidedRight { right, time, commit: Some(commit), author, is_missed };
         if room.is_current() {
-            decided_rights::put(db, &room.chat, &rules::merged(known, decided, old)).await?;
+            decided_rights::put(db, &room.chat, &rules::merged(known, decided, old))?;
         } else if let Some(known) = known.filter(|known| known.right == right && known.commit.is_none()) {
-            decided_rights::put(db, &room.chat, &DecidedRight { time: time.max(known.time), ..decided })
-                .await?;
+            decided_rights::put(db, &room.chat, &DecidedRight { time: time.max(known.time), ..decided })?;
         } else if known.is_none_or(|known| rules::replaces(&decided, &known)) {
-            decided_rights::put(db, &room.chat, &decided).await?;
+            decided_rights::put(db, &room.chat, &decided)?;
         }
     }
     Ok(())
@@ -109,26 +107,25 @@ pub(crate) async fn take(
 
 /// Handles a change of this device that has ended without a commit. A refused repetition is given up, and the user's wish for what
 /// the room has anyway still outweighs a decision that a move has missed.
-pub(crate) async fn finish_without(tx: &mut ClientTx<'_>, change: &ChangeRow) -> Result<(), ClientError> {
+pub(crate) fn finish_without(tx: &mut ClientTx<'_>, change: &ChangeRow) -> Result<(), ClientError> {
     let (own, now) = (tx.owner.account.id(), tx.time());
     for right in Right::of(&change.change, change.account) {
         let db = tx.vault.db()?;
-        let known = decided_rights::find(db, &change.chat, right).await?;
+        let known = decided_rights::find(db, &change.chat, right)?;
         if change.automatic && known.is_some_and(|known| known.is_missed && known.right == right) {
-            decided_rights::forget(db, &change.chat, Some(right)).await?;
+            decided_rights::forget(db, &change.chat, Some(right))?;
         } else if !change.automatic
             && change.state == ChangeState::Done
-            && owners::decided_context(db, &change.room)
-                .await?
+            && owners::decided_context(db, &change.room)?
                 .is_some_and(|context| right.may_be_set(&context, &own))
-            && let Some(room) = room::by_id(db, &change.room).await?
+            && let Some(room) = room::by_id(db, &change.room)?
         {
             // It counts like the room's next commit, which no successor that exists by now can contain.
             let commit = Some(SeenCommit { room: room.room, epoch: room.epoch, time: now });
             let time = now.max(rules::after(known.as_ref()));
             let decided = DecidedRight { right, time, commit, author: None, is_missed: false };
-            decided_rights::put(db, &room.chat, &decided).await?;
-            sent_counts::want_marker(db, &room.room, Marker::IfCounted).await?;
+            decided_rights::put(db, &room.chat, &decided)?;
+            sent_counts::want_marker(db, &room.room, Marker::IfCounted)?;
             tx.work = true;
         }
     }
@@ -136,7 +133,7 @@ pub(crate) async fn finish_without(tx: &mut ClientTx<'_>, change: &ChangeRow) ->
 }
 
 /// Checks whether a commit that this device has just taken has only repeated other people's decisions.
-pub(crate) async fn is_for_others(
+pub(crate) fn is_for_others(
     tx: &mut ClientTx<'_>,
     room: &RoomRow,
     by: &AccountId,
@@ -145,7 +142,7 @@ pub(crate) async fn is_for_others(
     let (own, rights) = (tx.owner.account.id(), Right::between(old, new));
     let mut is_for_others = !rights.is_empty();
     for right in rights {
-        let known = decided_rights::find(tx.vault.db()?, &room.chat, right).await?;
+        let known = decided_rights::find(tx.vault.db()?, &room.chat, right)?;
         is_for_others &= known.is_some_and(|known| {
             known.right == right && known.author.map_or(own, |(author, _)| author) != *by
         });

@@ -30,48 +30,48 @@ pub(crate) fn is_repetition(change: &ChangeRow) -> bool {
 }
 
 /// Notes that `to` lacks the commits of some rooms, each from an epoch on, and repeats their decisions that are in force in `from`.
-pub(crate) async fn set_missed(
+pub(crate) fn set_missed(
     tx: &mut ClientTx<'_>,
     rooms: &[(RoomId, Epoch)],
     from: &RoomRow,
     to: &RoomRow,
 ) -> Result<(), ClientError> {
     let db = tx.vault.db()?;
-    let before = owners::decided_context(db, &from.room).await?;
+    let before = owners::decided_context(db, &from.room)?;
     let is_missed =
         |commit: SeenCommit| rooms.iter().any(|(room, since)| *room == commit.room && *since <= commit.epoch);
-    for decided in decided_rights::all(db, &to.chat).await? {
+    for decided in decided_rights::all(db, &to.chat)? {
         if decided.commit.is_some_and(is_missed)
             && before.as_ref().is_some_and(|before| decided.right.holds_in(before))
         {
-            decided_rights::put(db, &to.chat, &DecidedRight { is_missed: true, ..decided }).await?;
+            decided_rights::put(db, &to.chat, &DecidedRight { is_missed: true, ..decided })?;
         }
     }
-    enforce(tx, to).await.map(drop)
+    enforce(tx, to).map(drop)
 }
 
 /// Returns the context of a group's current room as it would be with the decisions that it lacks.
-pub(crate) async fn completed(
+pub(crate) fn completed(
     tx: &mut ClientTx<'_>,
     room: &RoomRow,
     context: RoomContext,
 ) -> Result<RoomContext, ClientError> {
-    Ok(pending(tx, room).await?.iter().fold(context, |context, decided| decided.right.set_in(context)))
+    Ok(pending(tx, room)?.iter().fold(context, |context, decided| decided.right.set_in(context)))
 }
 
 /// Queues the repetitions that this account may make. Returns all of them, also those that were queued before.
-pub(crate) async fn enforce(tx: &mut ClientTx<'_>, room: &RoomRow) -> Result<Vec<RoomChange>, ClientError> {
+pub(crate) fn enforce(tx: &mut ClientTx<'_>, room: &RoomRow) -> Result<Vec<RoomChange>, ClientError> {
     let (own, now, mut wanted) = (tx.owner.account.id(), tx.now, Vec::new());
-    let mut pending = pending(tx, room).await?;
+    let mut pending = pending(tx, room)?;
     if pending.is_empty() {
         return Ok(wanted);
     }
-    let founding = lineage::founding(tx, room).await?;
+    let founding = lineage::founding(tx, room)?;
     let (db, current, is_alone) = (tx.vault.db()?, &room.current, founding.is_some());
-    let acting = successors::find(db, current).await?.filter(|next| next.is_acting);
+    let acting = successors::find(db, current)?.filter(|next| next.is_acting);
     let founding = founding.or(acting.clone().filter(|next| next.founder == own));
-    let Some(actual) = contexts::newest(db, current).await? else { return Ok(wanted) };
-    let context = owners::as_decided(db, current, actual.clone()).await?;
+    let Some(actual) = contexts::newest(db, current)? else { return Ok(wanted) };
+    let context = owners::as_decided(db, current, actual.clone())?;
     // This account needs its role for the other changes.
     pending.sort_by_key(|decided| decided.right.account() == Some(own));
     for DecidedRight { right, commit, .. } in pending {
@@ -82,7 +82,7 @@ pub(crate) async fn enforce(tx: &mut ClientTx<'_>, room: &RoomRow) -> Result<Vec
             (Some(succession), Right::Role(account, role)) if account == own => {
                 if role != succession.role {
                     let succession = Succession { role, is_acting: role < Role::Owner, ..succession.clone() };
-                    successors::put(db, current, &succession, Some(now)).await?;
+                    successors::put(db, current, &succession, Some(now))?;
                 }
                 false
             }
@@ -91,20 +91,18 @@ pub(crate) async fn enforce(tx: &mut ClientTx<'_>, room: &RoomRow) -> Result<Vec
             {
                 // No commit can show that the acting owner has become a real one.
                 if let Some(acting) = acting.clone().filter(|next| next.founder == account) {
-                    successors::put(db, current, &Succession { is_acting: false, ..acting }, Some(now))
-                        .await?;
+                    successors::put(db, current, &Succession { is_acting: false, ..acting }, Some(now))?;
                 }
                 false
             }
             (_, Right::Banned(account, _)) if account == own => false,
-            (_, Right::Role(account, _)) if !memberships::belongs(db, room, &account).await? => false,
+            (_, Right::Role(account, _)) if !memberships::belongs(db, room, &account)? => false,
             _ => !right.holds_in(&actual) && (founding.is_some() || right.may_be_set(&context, &own)),
         };
-        if is_wanted && !changes::is_open(db, current, &right.into()).await? {
-            let id =
-                changes::insert_automatic(db, current, &right.into(), right.account().as_ref(), now).await?;
+        if is_wanted && !changes::is_open(db, current, &right.into())? {
+            let id = changes::insert_automatic(db, current, &right.into(), right.account().as_ref(), now)?;
             if !is_alone {
-                changes::set_due(db, id, now.after(REPEAT_AFTER_MS)).await?;
+                changes::set_due(db, id, now.after(REPEAT_AFTER_MS))?;
             }
             tx.work = true;
         }
@@ -115,14 +113,14 @@ pub(crate) async fn enforce(tx: &mut ClientTx<'_>, room: &RoomRow) -> Result<Vec
 
 /// Returns the waiting changes that may be planned now. Repetitions go first, because they were decided before the other changes,
 /// which may depend on them. They wait until the mailbox is read, and are withdrawn if it has a later decision.
-pub(crate) async fn plannable(tx: &mut ClientTx<'_>, room: &RoomRow) -> Result<Vec<ChangeRow>, ClientError> {
-    let wanted = enforce(tx, room).await?;
+pub(crate) fn plannable(tx: &mut ClientTx<'_>, room: &RoomRow) -> Result<Vec<ChangeRow>, ClientError> {
+    let wanted = enforce(tx, room)?;
     let (mut repetitions, mut others) = (Vec::new(), Vec::new());
-    for row in changes::in_state(tx.vault.db()?, &room.room, ChangeState::Waiting).await? {
+    for row in changes::in_state(tx.vault.db()?, &room.room, ChangeState::Waiting)? {
         if !is_repetition(&row) {
             others.push(row);
         } else if !wanted.contains(&row.change) {
-            changes::remove(tx.vault.db()?, row.id).await?;
+            changes::remove(tx.vault.db()?, row.id)?;
         } else if row.due <= tx.now.after(REPEAT_AFTER_MS) {
             repetitions.push(row);
         }
@@ -137,75 +135,65 @@ pub(crate) async fn plannable(tx: &mut ClientTx<'_>, room: &RoomRow) -> Result<V
 }
 
 /// Notes that an account's role has ended with its membership. That also outweighs an earlier promotion which this device has not seen.
-pub(crate) async fn end_role(
-    tx: &mut ClientTx<'_>,
-    chat: &RoomId,
-    ended: &Membership,
-) -> Result<(), ClientError> {
+pub(crate) fn end_role(tx: &mut ClientTx<'_>, chat: &RoomId, ended: &Membership) -> Result<(), ClientError> {
     let (db, right, time) = (tx.vault.db()?, Right::Role(ended.account, Role::Member), ended.time);
-    let decided = match decided_rights::find(db, chat, right).await? {
+    let decided = match decided_rights::find(db, chat, right)? {
         Some(known) if known.right == right => DecidedRight { time: time.max(known.time), ..known },
         _ => DecidedRight { right, time, commit: None, author: None, is_missed: false },
     };
-    Ok(decided_rights::put(db, chat, &decided).await?)
+    Ok(decided_rights::put(db, chat, &decided)?)
 }
 
 /// Returns the decisions that the current room still lacks, in their order. Those that no longer count are forgotten.
-async fn pending(tx: &mut ClientTx<'_>, room: &RoomRow) -> Result<Vec<DecidedRight>, ClientError> {
+fn pending(tx: &mut ClientTx<'_>, room: &RoomRow) -> Result<Vec<DecidedRight>, ClientError> {
     let db = tx.vault.db()?;
-    let missed = decided_rights::missed(db, &room.chat).await?;
+    let missed = decided_rights::missed(db, &room.chat)?;
     if missed.is_empty() {
         return Ok(missed);
     }
-    let (Some(current), Some(actual)) = (
-        room::by_id(db, &room.current).await?.filter(RoomRow::is_in_use),
-        contexts::newest(db, &room.current).await?,
-    ) else {
+    let (Some(current), Some(actual)) =
+        (room::by_id(db, &room.current)?.filter(RoomRow::is_in_use), contexts::newest(db, &room.current)?)
+    else {
         return Ok(Vec::new());
     };
-    let context = owners::as_decided(db, &current.room, actual.clone()).await?;
+    let context = owners::as_decided(db, &current.room, actual.clone())?;
     let (mut lacking, mut valid) = (Vec::new(), Vec::new());
     for decided in missed {
         if decided.right.holds_in(&actual) && decided.right.holds_in(&context) {
             let commit = decided.commit.map(|commit| last_commit(&current, commit.time));
             let settled = DecidedRight { commit, is_missed: false, ..decided };
-            decided_rights::put(tx.vault.db()?, &room.chat, &settled).await?;
+            decided_rights::put(tx.vault.db()?, &room.chat, &settled)?;
         } else {
             lacking.push(decided);
-            valid.extend(is_valid(tx, room, &decided).await?.then_some(decided));
+            valid.extend(is_valid(tx, room, &decided)?.then_some(decided));
         }
     }
     let mut pending = rules::authorised(&context, tx.owner.account.id(), valid);
     for void in lacking.iter().filter(|decided| !pending.contains(decided)) {
-        decided_rights::forget(tx.vault.db()?, &room.chat, Some(void.right)).await?;
+        decided_rights::forget(tx.vault.db()?, &room.chat, Some(void.right))?;
     }
-    let asked = changes::of_room(tx.vault.db()?, &current.room).await?;
+    let asked = changes::of_room(tx.vault.db()?, &current.room)?;
     pending.retain(|decided| !asked.iter().any(|row| overrules(row, decided, &context)));
     Ok(pending)
 }
 
-async fn is_valid(
-    tx: &mut ClientTx<'_>,
-    room: &RoomRow,
-    decided: &DecidedRight,
-) -> Result<bool, ClientError> {
+fn is_valid(tx: &mut ClientTx<'_>, room: &RoomRow, decided: &DecidedRight) -> Result<bool, ClientError> {
     if let Right::Role(account, Role::Admin | Role::Owner) = decided.right
-        && !memberships::belongs(tx.vault.db()?, room, &account).await?
+        && !memberships::belongs(tx.vault.db()?, room, &account)?
     {
         return Ok(false);
     }
     let Some((author, device)) = decided.author else { return Ok(true) };
-    let membership = memberships::of(tx.vault.db()?, &room.chat, &author).await?.membership;
+    let membership = memberships::of(tx.vault.db()?, &room.chat, &author)?.membership;
     let has_left_since = membership.state == MembershipState::Left && membership.time >= decided.time;
     // The successor would contain a commit from before the move if its founder had read the mailbox first.
-    let moved = room::created(tx.vault.db()?, &room.current).await?;
-    let is_catching_up = lineage::founding(tx, room)
-        .await?
+    let moved = room::created(tx.vault.db()?, &room.current)?;
+    let is_catching_up = lineage::founding(tx, room)?
         .zip(decided.commit)
         .is_some_and(|(next, commit)| commit.room == next.previous && commit.time <= tx.relay_time(moved));
     Ok(decided.commit.is_some_and(|commit| tx.time() < commit.time.after(MAX_AGE_MS))
-        && (has_left_since || memberships::belongs(tx.vault.db()?, room, &author).await?)
-        && (is_catching_up || devices::is_active(tx, &author, &device).await?))
+        && (has_left_since || memberships::belongs(tx.vault.db()?, room, &author)?)
+        && (is_catching_up || devices::is_active(tx, &author, &device)?))
 }
 
 /// Checks whether the user is about to decide on the same subject, or to take rights from the author of a decision.

@@ -17,17 +17,17 @@ use crate::vault::rooms::room::RoomRow;
 use crate::vault::rooms::{decided_rights, memberships, room, successors};
 
 /// Returns the times of the decisions that are in force. People whom the room does not show are named only in decisions after `since`.
-pub(crate) async fn in_force(
+pub(crate) fn in_force(
     tx: &mut ClientTx<'_>,
     room: &RoomRow,
     since: Millis,
 ) -> Result<Option<List<DatedRight, MAX_MEMBERSHIPS>>, ClientError> {
     let db = tx.vault.db()?;
-    let Some(context) = owners::decided_context(db, &room.room).await? else { return Ok(None) };
+    let Some(context) = owners::decided_context(db, &room.room)? else { return Ok(None) };
     let mut dated = Vec::new();
-    for DecidedRight { right, time, .. } in decided_rights::all(db, &room.chat).await? {
+    for DecidedRight { right, time, .. } in decided_rights::all(db, &room.chat)? {
         let is_hidden = match right.account().filter(|account| time < since && !context.is_banned(account)) {
-            Some(account) => !memberships::belongs(db, room, &account).await?,
+            Some(account) => !memberships::belongs(db, room, &account)?,
             None => false,
         };
         dated.extend((right.holds_in(&context) && !is_hidden).then(|| right.dated(time)));
@@ -37,7 +37,7 @@ pub(crate) async fn in_force(
 }
 
 /// Processes what a member has said at `time`. A stated decision can only prevent a repetition, so the founder needs no right for it.
-pub(crate) async fn take(
+pub(crate) fn take(
     tx: &mut ClientTx<'_>,
     room: &RoomRow,
     (by, device, time): (AccountId, DeviceId, Millis),
@@ -45,14 +45,14 @@ pub(crate) async fn take(
 ) -> Result<(), ClientError> {
     if said.rights.is_none() && said.based_on.is_none()
         || !room.is_current()
-        || !successors::has_moved(tx.vault.db()?, &room.room).await?
+        || !successors::has_moved(tx.vault.db()?, &room.room)?
     {
         return Ok(());
     }
     let is_founder = lineage::is_founder(tx, room, &by)?;
     let db = tx.vault.db()?;
-    let Some(context) = owners::decided_context(db, &room.room).await? else { return Ok(()) };
-    let belongs = memberships::belongs(db, room, &by).await?;
+    let Some(context) = owners::decided_context(db, &room.room)? else { return Ok(()) };
+    let belongs = memberships::belongs(db, room, &by)?;
     let counts = |right: &Right| {
         belongs
             && right.holds_in(&context)
@@ -60,7 +60,7 @@ pub(crate) async fn take(
     };
     for stated in said.rights.as_deref().unwrap_or_default() {
         let Some(right) = Right::stated(stated).filter(counts) else { continue };
-        let known = decided_rights::find(db, &room.chat, right).await?;
+        let known = decided_rights::find(db, &room.chat, right)?;
         let time = rules::believed(stated.time, known.as_ref(), time);
         let decided =
             DecidedRight { right, time, commit: None, author: Some((by, device)), is_missed: false };
@@ -71,15 +71,15 @@ pub(crate) async fn take(
             Some(known) if known.right == right => DecidedRight { time, ..known },
             _ => decided,
         };
-        decided_rights::put(db, &room.chat, &latest).await?;
+        decided_rights::put(db, &room.chat, &latest)?;
     }
     // After a restore, the epoch in the room id may belong to other commits than this device has seen.
     if let Some(based_on) = said.based_on.filter(|_| is_founder)
-        && let Some(previous) = successors::ancestors(db, &room.room).await?.first()
-        && let Some(previous) = room::by_id(db, previous).await?
+        && let Some(previous) = successors::ancestors(db, &room.room)?.first()
+        && let Some(previous) = room::by_id(db, previous)?
     {
-        let shared = based_on.min(lineage::known_epoch(tx, &previous).await?);
-        repeat::set_missed(tx, &[(previous.room, shared)], &previous, room).await?;
+        let shared = based_on.min(lineage::known_epoch(tx, &previous)?);
+        repeat::set_missed(tx, &[(previous.room, shared)], &previous, room)?;
     }
     Ok(())
 }
