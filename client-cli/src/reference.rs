@@ -105,8 +105,8 @@ fn write_command(table: &mut String, page: &mut String, command: &Command, path:
 fn the_reference_of_commands_is_up_to_date() {
     let mut page = "# Command reference\n\n\
 <!-- Generated from the definitions of the commands in client/service/src/command. -->\n\n\
-All commands of `posthouse`. `posthouse COMMAND --help` shows the same. [Options](options.md) lists the options of every\n\
-command, environment variables and exit codes.\n\n| command | does |\n| --- | --- |\n"
+This page lists every `posthouse` command. `posthouse COMMAND --help` shows the same information. For global options,\n\
+environment variables and exit codes, see [Options](options.md).\n\n| command | description |\n| --- | --- |\n"
         .to_owned();
     let mut program = Cli::command().disable_help_subcommand(true);
     program.build();
@@ -184,7 +184,7 @@ const NOT_METHODS: &[(&str, &str)] = &[
     ("link", "creates a vault, in steps: `setup.link`"),
     ("recover", "creates a vault: `setup.recover`"),
     ("listen", "its lines are the events"),
-    ("backup_create", "may have to ask for the 24 words"),
+    ("backup_create", "may have to ask for the recovery phrase"),
     ("backup_verify", "reports to the person who keeps the backup"),
     ("backup_restore", "creates a vault"),
     ("open", "opens a program for the person"),

@@ -64,7 +64,7 @@ fn page(command: clap::Command) -> Result<Page, Failure> {
     let man = Man::new(command).manual(MANUAL).source(SOURCE);
     let mut text = Vec::new();
     man.render(&mut text).map_err(|error| {
-        Failure::new(Exit::Other, "internal", format!("cannot make {}: {error}", man.get_filename()))
+        Failure::new(Exit::Other, "internal", format!("cannot generate {}: {error}", man.get_filename()))
     })?;
     Ok(Page { name: man.get_filename(), text: String::from_utf8_lossy(&text).into_owned() })
 }
@@ -73,7 +73,8 @@ fn write(dir: &Path, page: &Page) -> Result<(), Failure> {
     let path = dir.join(&page.name);
     fs::create_dir_all(dir).and_then(|()| fs::File::create(&path)?.write_all(page.text.as_bytes())).map_err(
         |error| {
-            let message = format!("cannot write {}: {error}; name a folder that is yours", path.display());
+            let message =
+                format!("cannot write {}: {error}; choose a folder that you can write to", path.display());
             Failure::new(Exit::Other, "man-failed", message)
         },
     )

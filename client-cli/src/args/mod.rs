@@ -18,7 +18,7 @@ use crate::local::register::RegisterArgs;
 use crate::options::GlobalOptions;
 use crate::rpc::RpcArgs;
 
-/// End-to-end-encrypted chat between people of many relays.
+/// End-to-end-encrypted chat with people on any Posthouse relay.
 #[derive(Debug, Parser)]
 #[command(name = "posthouse", version, disable_help_flag = true, after_help = EXIT_CODES)]
 pub(crate) struct Cli {
@@ -38,30 +38,31 @@ Examples:
   posthouse search 'cellar key'
   posthouse backup create alice.backup
 
-Exit codes: 0 done (`send`: accepted, or queued for later), 1 other trouble, 2 usage, 3 network, \
-4 refused, 5 vault (locked, wrong passphrase, damaged), 6 not found, 130 interrupted.
-The vault's passphrase is read from POSTHOUSE_PASSPHRASE, or asked for.";
+Exit codes: 0 success (for `send`: accepted, or queued for later), 1 other error, 2 invalid usage, 3 network error, 4 \
+refused, 5 vault error (locked, wrong passphrase or damaged), 6 not found, 130 interrupted.\n\
+The vault is your account's encrypted local database. Its passphrase is read from POSTHOUSE_PASSPHRASE, or you are prompted \
+for it.";
 
 /// A command of the program.
 #[derive(Debug, Subcommand)]
 pub(crate) enum Command {
-    /// Creates an account and a vault, and shows the recovery code.
+    /// Creates an account and its vault (the encrypted local database), and shows your recovery phrase.
     Register(RegisterArgs),
-    /// Links this machine to an account that has another device: shows a code for that one.
+    /// Links this device to an existing account. Shows a code to enter on one of your other devices.
     Link(LinkArgs),
-    /// Recovers an account with its recovery code.
+    /// Recovers an account with its recovery phrase.
     Recover(RecoverArgs),
-    /// Chats on the full screen: all chats, and a line to write in.
+    /// Opens the full-screen chat.
     Chat(ChatArgs),
-    /// Opens the files of a message with the programs of this machine.
+    /// Opens a message's attachments in their default applications.
     Open(OpenArgs),
     #[command(flatten)]
     Vault(Request),
-    /// Serves other programs: commands as JSON-RPC 2.0 on standard input and output, and events as notifications.
+    /// Runs a JSON-RPC 2.0 server on standard input and output, for bots and other programs.
     Rpc(RpcArgs),
-    /// Prints a file for the shell, so that Tab completes commands and options.
+    /// Prints a shell completion script.
     Completions(CompletionsArgs),
-    /// Writes man pages, one for each command.
+    /// Generates a man page for each command.
     Man(ManArgs),
 }
 
@@ -71,7 +72,7 @@ pub(crate) enum Command {
     after_help = "Examples:\n  posthouse completions bash > ~/.local/share/bash-completion/completions/posthouse\n  posthouse completions zsh > ~/.zfunc/_posthouse\n  posthouse completions fish > ~/.config/fish/completions/posthouse.fish"
 )]
 pub(crate) struct CompletionsArgs {
-    /// The shell.
+    /// The shell to generate the script for.
     pub(crate) shell: Shell,
 }
 
@@ -79,7 +80,7 @@ pub(crate) struct CompletionsArgs {
 #[derive(Debug, Args)]
 #[command(after_help = "Examples:\n  posthouse man ~/.local/share/man/man1\n  posthouse man | man -l -")]
 pub(crate) struct ManArgs {
-    /// The folder to write to [default: all pages to standard output].
+    /// The folder to write the pages to [default: standard output].
     pub(crate) dir: Option<PathBuf>,
 }
 

@@ -69,16 +69,17 @@ pub(crate) async fn resolve(mut typed: CommandLine) -> Result<Cli, Failure> {
             (Some(alias), false) => {
                 called.push(alias);
                 let meant: Vec<String> = called.iter().map(ToString::to_string).collect();
-                let message =
-                    format!("several people are called {name}: name one by alias: {}", meant.join(", "));
+                let message = format!(
+                    "several people are called {name}: use one of their addresses: {}",
+                    meant.join(", ")
+                );
                 return Err(Failure::usage("ambiguous-person", message));
             }
             (None, _) => {
                 let known = people.iter().flat_map(resolve::names_of);
                 let hint = resolve::did_you_mean(known, name);
-                let message = format!(
-                    "nobody is called {name} here{hint}: name a person by alias, such as bob@b.example"
-                );
+                let message =
+                    format!("you have no contact called {name}{hint}: use an address, such as bob@b.example");
                 return Err(Failure::new(Exit::NotFound, "unknown-person", message));
             }
         }

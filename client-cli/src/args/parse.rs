@@ -23,26 +23,26 @@ const SOMEBODY: &str = "somebody@posthouse.invalid";
 
 /// Commands that people look for, and what there is instead.
 const TIPS: &[(&str, &str)] = &[
-    ("messages", "`inbox` shows unread messages, `history` a conversation"),
-    ("read", "`inbox` shows unread messages, `history` a conversation"),
+    ("messages", "`inbox` shows unread messages, and `history` shows a chat's messages"),
+    ("read", "`inbox` shows unread messages, and `history` shows a chat's messages"),
     ("chats", "`rooms` lists your chats, and `chat` opens them"),
-    ("contacts", "`contact list` shows them"),
-    ("groups", "`rooms` lists your chats, and `room create` makes a group"),
-    ("group", "groups are made with `room create`"),
+    ("contacts", "`contact list` shows your contacts"),
+    ("groups", "`rooms` lists your chats, and `room create` creates a group"),
+    ("group", "`room create` creates a group"),
     ("ls", "`rooms` lists your chats"),
     ("msg", "`send` sends a message"),
     ("write", "`send` sends a message"),
-    ("add", "whoever you write to, or accept, is a contact; `room add` adds people to a group"),
-    ("login", "`link` or `recover` bring an account to this machine; `register` makes a new one"),
-    ("unblock", "`accept` lifts a block"),
-    ("unmute", "`mute CHAT off` shows its messages again"),
-    ("unarchive", "`archive CHAT --off` takes it out of the archive"),
+    ("add", "anyone you message or accept becomes a contact, and `room add` adds people to a group"),
+    ("login", "use `link` or `recover` for an existing account, or `register` to create one"),
+    ("unblock", "`accept` unblocks someone"),
+    ("unmute", "`mute CHAT off` unmutes a chat"),
+    ("unarchive", "`archive CHAT --off` takes a chat out of the archive"),
     ("unpin", "`pin MESSAGE --off` removes a pin"),
     ("unstar", "`star MESSAGE --off` removes a star"),
     ("leave", "`room leave` leaves a group"),
-    ("join", "`room join` takes an invite link"),
-    ("create", "`room create` makes a group"),
-    ("logout", "there is no login: `device revoke` takes a device out of the account"),
+    ("join", "`room join` joins a group with an invite link"),
+    ("create", "`room create` creates a group"),
+    ("logout", "to remove a device from your account, use `device revoke`"),
 ];
 
 /// A parsed command line.
@@ -246,8 +246,8 @@ fn no_text(words: &[OsString]) -> Option<clap::Error> {
     is_text.then(|| {
         let typed = word.display();
         let message = format!(
-            "`{typed}` stands where a text may stand, and nothing was done: write `{path} --help` for help, and `--` in front of a \
-             text that begins with a hyphen"
+            "`{typed}` could be either an option or text, so nothing was done. For help, run `{path} --help`. To pass text that \
+             begins with a hyphen, put `--` before it"
         );
         refusal(ErrorKind::UnknownArgument, &message)
     })

@@ -22,7 +22,7 @@ const TOPICS: &[Topic] = &[
         family: None,
     },
     Topic {
-        title: "Write and manage messages",
+        title: "Send and manage messages",
         commands: &["send", "reply", "poll", "vote"],
         family: Some(MessageCommand::has_subcommand),
     },
@@ -45,7 +45,11 @@ const TOPICS: &[Topic] = &[
         ],
         family: None,
     },
-    Topic { title: "Programs and shells", commands: &["rpc", "completions", "man", "help"], family: None },
+    Topic {
+        title: "Scripting and shell integration",
+        commands: &["rpc", "completions", "man", "help"],
+        family: None,
+    },
 ];
 
 /// Returns the index of a command's topic, and its rank there.

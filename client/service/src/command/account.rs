@@ -29,86 +29,91 @@ const POLL_INTERVAL: Duration = Duration::from_millis(20);
 #[derive(Debug, Clone, PartialEq, Eq, Subcommand, Serialize, Deserialize, ToSchema)]
 #[serde(tag = "command")]
 pub enum AccountCommand {
-    /// Returns what a move of the account takes along.
+    /// Returns what would move with the account to another relay.
     #[command(skip)]
     #[serde(rename = "account-plan-move")]
     #[schema(title = "move-plan")]
     PlanMove,
-    /// Moves the account to another relay, with its chats, groups and devices. Needs the 24 words, but not the old relay.
+    /// Moves your account to another relay, with its chats, groups and devices. You need your recovery phrase, but not the old
+    /// relay.
     #[command(
         after_help = "Examples:\n  posthouse account move alice@c.example\n  posthouse account move alice@c.example --invite TOKEN --yes < words.txt\n\n\
-If the command is interrupted, run it again. Some relays first send a code, or let you sign in, as for `register`."
+If the command is interrupted, run it again. As with `register`, some relays first require a one-time code or a sign-in."
     )]
     #[serde(rename = "account-move")]
     #[schema(title = "moved | move-proof")]
     Move {
-        /// The new alias, such as alice@c.example. With the link of an invitation, the name is enough.
+        /// Your new address, such as alice@c.example. With an invitation link, the name alone is enough.
         #[arg(value_name = "NEW")]
         alias: String,
-        /// The new relay's URL [default: https:// and the alias's domain].
+        /// The new relay's URL [default: https:// followed by the domain of the address].
         #[arg(long, value_name = "URL")]
         relay: Option<String>,
-        /// An invite token or the link of an invitation, where the relay asks for one.
+        /// An invitation token or link, if the relay requires one.
         #[arg(long, value_name = "INVITATION", allow_hyphen_values = true)]
         invite: Option<String>,
-        /// What to do with the account's other devices [default: keep; revoke if this vault is from a backup].
+        /// What to do with your other devices [default: keep, or revoke if this vault was restored from a backup].
         #[arg(long, value_enum, value_name = "WHAT")]
         #[serde(skip)]
         others: Option<OtherDevices>,
-        /// Revokes all other devices, because they are lost or stolen. By default, only a vault from a backup does.
+        /// Revokes all other devices. Use this if they are lost or stolen. By default, they are revoked only if this vault was
+        /// restored from a backup.
         #[arg(skip)]
         revoke: Option<bool>,
-        /// Your e-mail address or phone number, where the relay sends a code first.
+        /// Your e-mail address or phone number, if the relay requires a one-time code.
         #[arg(long, value_name = "ADDRESS")]
         send_code_to: Option<String>,
-        /// The code that has arrived there.
+        /// The one-time code that the relay sent you.
         #[arg(long, value_name = "CODE", conflicts_with = "send_code_to")]
         code: Option<String>,
-        /// Continues a sign-in that has begun.
+        /// Continues a sign-in that an earlier call started.
         #[arg(skip)]
         #[serde(default)]
         signing_in: bool,
-        /// The name of this device, if it is not in the account yet.
+        /// The name to give this device, if it is not yet part of the account.
         #[arg(skip)]
         name: Option<String>,
-        /// The 24 words of the recovery code.
+        /// The recovery phrase (24 words).
         #[arg(skip = RecoveryWords(String::new()))]
         words: RecoveryWords,
     },
-    /// Follows a move that another device has made while this one was off. Needs no words.
+    /// Switches this device to the new relay, if another device moved the account while this one was offline. You do not need
+    /// your recovery phrase.
     #[command(after_help = "Examples:\n  posthouse account follow alice@c.example")]
     #[serde(rename = "account-follow")]
     #[schema(title = "moved")]
     Follow {
-        /// The new alias of the account.
+        /// The account's new address.
         #[arg(value_name = "NEW", value_parser = address)]
         alias: Alias,
-        /// The new relay's URL [default: https:// and the alias's domain].
+        /// The new relay's URL [default: https:// followed by the domain of the address].
         #[arg(long, value_name = "URL")]
         relay: Option<String>,
     },
-    /// Deletes the account for good, at its relay and for all others. Lists what will be deleted, asks, and needs the 24 words.
+    /// Permanently deletes your account, at its relay and for everyone else. Lists what will be deleted, then asks for
+    /// confirmation and your recovery phrase.
     #[command(
         after_help = "Examples:\n  posthouse account delete\n  posthouse account delete --yes --vault < words.txt\n\n\
-If the command is interrupted, run it again. Your history on this machine stays unless you add --vault. Other people keep their copies."
+If the command is interrupted, run it again. Your history stays on this machine unless you add --vault. Other people keep \
+their copies of your messages."
     )]
     #[serde(rename = "account-delete")]
     #[schema(title = "account-deleted")]
     Delete {
-        /// Does not ask.
+        /// Does not ask for confirmation.
         #[arg(long)]
         #[serde(skip)]
         yes: bool,
-        /// Ends the groups of which you are the last owner: all members are removed from them. Does not wait for groups that have not
-        /// let this device in.
+        /// Closes the groups in which you are the last owner, by removing all their members. Does not wait for groups that have
+        /// not yet added this device.
         #[arg(long)]
         #[serde(default)]
         end_groups: bool,
-        /// Deletes this machine's vault at the end, too, with all history.
+        /// Also deletes the vault on this machine, including all history.
         #[arg(long)]
         #[serde(skip)]
         vault: bool,
-        /// The 24 words of the recovery code, unless the account is deleted already.
+        /// The recovery phrase (24 words). Not needed if the account is already deleted.
         #[arg(skip)]
         words: Option<RecoveryWords>,
     },
@@ -210,9 +215,10 @@ async fn leave_rooms(
         let decided = wait_for_decisions(watch, changes, options, output).await?;
         let open = decided.iter().find(|status| status.state != ChangeState::Done);
         if let Some(open) = open.filter(|_| rounds >= MAX_ROUNDS) {
-            let why = open.reason.as_deref().unwrap_or("its relay did not answer in time");
-            let message =
-                format!("a group could not be ended yet: {why}. Nothing was deleted; run the command again");
+            let why = open.reason.as_deref().unwrap_or("its relay did not respond in time");
+            let message = format!(
+                "could not close one of your groups yet: {why}. Nothing was deleted; run the command again"
+            );
             return Err(Failure::new(Exit::Network, "waiting", message));
         }
     }
@@ -220,7 +226,8 @@ async fn leave_rooms(
     let deadline = Instant::now() + options.timeout;
     while !session.client().is_all_sent().await? {
         if Instant::now() >= deadline {
-            let message = "your relay has not taken yet that you leave your groups: nothing was deleted; run the command again";
+            let message = "your relay has not yet confirmed that you are leaving your groups. Nothing was deleted; \
+                           run the command again";
             return Err(Failure::new(Exit::Network, "waiting", message));
         }
         sleep(POLL_INTERVAL).await;

@@ -19,16 +19,17 @@ pub(super) const EXAMPLES: &str = "Examples:\n  posthouse backup create alice.ba
 #[derive(Debug, Clone, PartialEq, Eq, Subcommand, Serialize, Deserialize)]
 #[serde(tag = "command")]
 pub enum BackupCommand {
-    /// Writes people, messages, files and settings to one encrypted file, which the 24 words open.
+    /// Saves your contacts, messages, files and settings in one encrypted file, which your recovery phrase unlocks.
     #[command(
         after_help = "Examples:\n  posthouse backup create /media/stick/alice.backup\n  posthouse backup create small.backup --without-files\n\n\
-A backup contains the files that this device has: those that were sent, opened or saved here. It says how many it lacks."
+A backup contains only the attachments that are on this device: those that you sent, opened or saved here. The command \
+reports how many attachments are missing."
     )]
     #[serde(rename = "backup-create")]
     Create {
-        /// The file; an older backup of this account is replaced, nothing else is.
+        /// The backup file to create. An existing file is overwritten only if it is an older backup of this account.
         file: PathBuf,
-        /// Leaves out pictures and other files.
+        /// Leaves out pictures and other attachments.
         #[arg(long)]
         #[serde(default, skip_serializing_if = "std::ops::Not::not")]
         without_files: bool,
@@ -39,28 +40,29 @@ A backup contains the files that this device has: those that were sent, opened o
     )]
     #[serde(rename = "backup-verify")]
     Verify {
-        /// The file.
+        /// The backup file.
         file: PathBuf,
-        /// Opens it with the 24 words, from the terminal or standard input, as `restore` would; needs no vault.
+        /// Unlocks the backup with your recovery phrase, as `restore` does, so no vault is needed. The phrase is read from the
+        /// terminal or standard input.
         #[arg(long)]
         #[serde(skip)]
         words: bool,
     },
-    /// Restores a backup into an empty profile. Asks for the 24 words, at the terminal or on standard input.
+    /// Restores a backup into an empty profile. Reads your recovery phrase from the terminal or standard input.
     #[command(
         after_help = "Examples:\n  posthouse backup restore alice.backup\n  posthouse --profile old backup restore alice.backup < words.txt\n\n\
-A backup contains the history, but no keys. To send messages again, run `posthouse recover ALIAS`."
+A backup contains your history, but no keys. To send messages again, run `posthouse recover ALIAS` afterwards."
     )]
     #[serde(skip)]
     Restore {
-        /// The file.
+        /// The backup file.
         file: PathBuf,
     },
     /// Stores the public key to which backups are encrypted.
     #[command(skip)]
     #[serde(rename = "learn-words")]
     LearnWords {
-        /// The 24 words of the recovery code.
+        /// The recovery phrase (24 words).
         words: RecoveryWords,
     },
 }
@@ -90,7 +92,7 @@ impl BackupCommand {
             }
             Self::LearnWords { words } => Ok(client.learn_words(&words.0).await?),
             Self::Restore { .. } => {
-                Err(Failure::usage("usage", "a backup is restored into an empty profile"))
+                Err(Failure::usage("usage", "a backup can only be restored into an empty profile"))
             }
         }
     }

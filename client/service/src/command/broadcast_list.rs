@@ -18,8 +18,8 @@ Examples:
   posthouse send Neighbours 'The well is dry'
   posthouse list show
 
-Each of them reads what you send to a list as a message to them alone, and answers you alone: nobody learns of the list or of the \
-others on it.";
+Each person on the list receives your message in their direct chat with you, and their replies go only to you. They cannot \
+see the list or who else is on it.";
 
 /// `list …`
 #[derive(Debug, Clone, PartialEq, Eq, Subcommand, Serialize, Deserialize, ToSchema)]
@@ -30,19 +30,19 @@ pub enum ListCommand {
     #[serde(rename = "list-create")]
     #[schema(title = "list")]
     Create {
-        /// The name; nobody else sees it.
+        /// The name of the list. Only you can see it.
         list: String,
-        /// The people.
+        /// The people to put on the list.
         #[arg(value_name = "ALIAS", value_parser = address)]
         #[serde(default)]
         people: Vec<Alias>,
     },
-    /// Shows one broadcast list, or all.
+    /// Shows one broadcast list, or all of them.
     #[command(after_help = "Examples:\n  posthouse list show\n  posthouse --json list show Neighbours")]
     #[serde(rename = "list-show")]
     #[schema(title = "lists: [list]")]
     Show {
-        /// The list [default: all].
+        /// The name of the list [default: all lists].
         list: Option<String>,
     },
     /// Adds people to a list.
@@ -50,9 +50,9 @@ pub enum ListCommand {
     #[serde(rename = "list-add")]
     #[schema(title = "list")]
     Add {
-        /// The list.
+        /// The name of the list.
         list: String,
-        /// The people.
+        /// The people to add.
         #[arg(value_name = "ALIAS", required = true, value_parser = address)]
         people: Vec<Alias>,
     },
@@ -61,9 +61,9 @@ pub enum ListCommand {
     #[serde(rename = "list-remove")]
     #[schema(title = "list")]
     Remove {
-        /// The list.
+        /// The name of the list.
         list: String,
-        /// The people.
+        /// The people to remove.
         #[arg(value_name = "ALIAS", required = true, value_parser = address)]
         people: Vec<Alias>,
     },
@@ -72,18 +72,18 @@ pub enum ListCommand {
     #[serde(rename = "list-rename")]
     #[schema(title = "list")]
     Rename {
-        /// The list.
+        /// The name of the list.
         list: String,
         /// The new name.
         #[arg(allow_hyphen_values = true)]
         name: String,
     },
-    /// Deletes a list; what was written to its people stays.
+    /// Deletes a list. Messages that you sent to it are kept.
     #[command(after_help = "Examples:\n  posthouse list delete Neighbours")]
     #[serde(rename = "list-delete")]
     #[schema(title = "list-deleted")]
     Delete {
-        /// The list.
+        /// The name of the list.
         list: String,
     },
 }

@@ -116,15 +116,16 @@ pub(super) async fn clear(
             && matches!(chat.state, RoomState::Founding | RoomState::Active | RoomState::Waiting)
     };
     if remove && chat.as_ref().is_some_and(is_member) {
-        let message = format!("you are a member of {name}: leave it with `room leave` before you remove it");
+        let message =
+            format!("you are still a member of {name}: leave it with `room leave` before you remove it");
         return Err(Failure::usage("not-left", message));
     }
     let what = if remove {
-        format!("Delete {name} with all messages")
+        format!("Delete {name} with all its messages")
     } else {
         format!("Delete all messages of {name}")
     };
-    options.confirm(output, format!("{what} and files, on all your devices? This cannot be undone.")).await?;
+    options.confirm(output, format!("{what} and files on all your devices? This cannot be undone.")).await?;
     let messages = client.clear_chat(&conversation, remove).await?;
     output.line(Line::Cleared { with, messages, removed: remove }).await?;
     // The user expects the messages to be gone from the other devices now, not with the next command.

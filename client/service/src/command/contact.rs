@@ -23,7 +23,7 @@ Examples:
   posthouse contact name bob@b.example Bobby
   posthouse send Bobby 'Dear Bob'
 
-Names and notes are yours alone: nobody else sees them.";
+Only you can see the names and notes that you give your contacts.";
 
 /// End of the help of `profile`.
 pub(super) const PROFILE_EXAMPLES: &str = "\
@@ -31,75 +31,76 @@ Examples:
   posthouse profile set --name Alice --status 'in the garden' --picture alice.png
   posthouse profile show bob@b.example
 
-Others get it with the next message that you write to them. No relay sees it.";
+Other people receive your profile with the next message that you send them. Relays cannot see it.";
 
 /// `contact …`
 #[derive(Debug, Clone, PartialEq, Eq, Subcommand, Serialize, Deserialize, ToSchema)]
 #[serde(tag = "command")]
 pub enum ContactCommand {
-    /// Lists who may write to you, with your names and notes for them.
+    /// Lists your contacts (the people who may message you), with your names and notes for them.
     #[command(after_help = "Examples:\n  posthouse contact list\n  posthouse --json contact list")]
     #[serde(rename = "contact-list")]
     #[schema(title = "people: [person]")]
     List,
-    /// Gives somebody a name of your own. An empty one removes it.
+    /// Sets your own name for a contact. An empty name removes it.
     #[command(after_help = "Examples:\n  posthouse contact name bob@b.example Bobby")]
     #[serde(rename = "contact-name")]
     #[schema(title = "person")]
     Name {
-        /// The person.
+        /// The person's address.
         #[arg(value_parser = address)]
         alias: Alias,
         /// Your name for them.
         #[arg(allow_hyphen_values = true)]
         name: String,
     },
-    /// Stores a note about somebody. An empty one removes it.
+    /// Saves a private note about a contact. An empty note removes it.
     #[command(after_help = "Examples:\n  posthouse contact note bob@b.example 'has the cellar key'")]
     #[serde(rename = "contact-note")]
     #[schema(title = "person")]
     Note {
-        /// The person.
+        /// The person's address.
         #[arg(value_parser = address)]
         alias: Alias,
         /// The note.
         #[arg(allow_hyphen_values = true)]
         note: String,
     },
-    /// Pins the account that a contact link names. So does every command in which a link stands for an alias.
+    /// Pins the account in a contact link, so that its address cannot lead to a different account. Using a contact link in place
+    /// of an address in any other command does the same.
     #[command(after_help = "Examples:\n  posthouse contact pin posthouse:contact/bob@b.example/ACCOUNT\n\n\
-`posthouse whoami --link` shows your own link.")]
+To see your own contact link, run `posthouse whoami --link`.")]
     #[serde(rename = "contact-pin")]
     #[schema(title = "nothing")]
     Pin {
-        /// The link.
+        /// The contact link.
         link: String,
-        /// Forgets the link, because it was wrong.
+        /// Removes the pin, for example because the link was wrong.
         #[arg(long)]
         #[serde(default)]
         off: bool,
     },
-    /// Exports the signed list of somebody's devices. With it and their 24 words they can move without a device or a relay.
+    /// Exports a contact's signed device list. With this file and their recovery phrase, they can move their account even if they
+    /// have lost their devices and their relay.
     #[command(after_help = "Examples:\n  posthouse contact export alice@a.example alice.record\n\n\
-The file contains no secret. Its owner runs `posthouse recover OLD --record FILE --move-to NEW`.")]
+The file contains no secrets. Give it to your contact, who then runs `posthouse recover OLD --record FILE --move-to NEW`.")]
     #[serde(rename = "contact-export")]
     #[schema(title = "contact-record")]
     Export {
-        /// The person.
+        /// The person's address.
         #[arg(value_parser = address)]
         alias: Alias,
         /// The file to create.
         #[serde(skip)]
         file: PathBuf,
     },
-    /// Removes a contact with name and notes. When they invite you again, they have to ask.
-    #[command(
-        after_help = "Examples:\n  posthouse contact remove bob@b.example\n\nThe conversation stays, and they can still write there: `block` ends that."
-    )]
+    /// Removes a contact, along with your name and notes for them. Their next invitation arrives as a message request.
+    #[command(after_help = "Examples:\n  posthouse contact remove bob@b.example\n\n\
+Your chat with them is kept, and they can still message you there. To prevent that, use `block`.")]
     #[serde(rename = "contact-remove")]
     #[schema(title = "person")]
     Remove {
-        /// The person.
+        /// The person's address.
         #[arg(value_parser = address)]
         alias: Alias,
     },
@@ -109,16 +110,16 @@ The file contains no secret. Its owner runs `posthouse recover OLD --record FILE
 #[derive(Debug, Clone, PartialEq, Eq, Subcommand, Serialize, Deserialize, ToSchema)]
 #[serde(tag = "command")]
 pub enum ProfileCommand {
-    /// Shows the profile of somebody, or your own.
+    /// Shows your profile, or someone else's.
     #[command(after_help = "Examples:\n  posthouse profile show\n  posthouse profile show bob@b.example")]
     #[serde(rename = "profile-show")]
     #[schema(title = "profile")]
     Show {
-        /// The person [default: you].
+        /// The person's address [default: you].
         #[arg(value_parser = address)]
         alias: Option<Alias>,
     },
-    /// Changes your profile. Options that you leave out change nothing.
+    /// Changes your profile. Anything that you do not specify stays as it is.
     #[command(
         after_help = "Examples:\n  posthouse profile set --name Alice\n  posthouse profile set --status '' --no-picture",
         group = ArgGroup::new("change").required(true).multiple(true).args(["name", "status", "file", "no_picture"])
@@ -126,20 +127,20 @@ pub enum ProfileCommand {
     #[serde(rename = "profile-set")]
     #[schema(title = "profile")]
     Set {
-        /// Your name.
+        /// Your display name.
         #[arg(long, allow_hyphen_values = true)]
         name: Option<String>,
         /// A short text about you.
         #[arg(long, allow_hyphen_values = true)]
         status: Option<String>,
-        /// A picture: a PNG, JPEG, GIF or WebP file. A large one is made smaller.
+        /// Your profile picture: a PNG, JPEG, GIF or WebP file. Large pictures are scaled down.
         #[arg(long = "picture", value_name = "FILE")]
         #[serde(skip)]
         file: Option<PathBuf>,
-        /// A picture: the bytes of a PNG, JPEG, GIF or WebP file.
+        /// Your profile picture: the contents of a PNG, JPEG, GIF or WebP file.
         #[arg(skip)]
         picture: Option<Base64>,
-        /// Removes the picture.
+        /// Removes your profile picture.
         #[arg(long, conflicts_with = "file")]
         #[serde(default)]
         no_picture: bool,
@@ -178,7 +179,7 @@ impl ContactCommand {
             Self::Note { alias, note } => client.label(&alias, Label::Note, &note).await?,
             Self::Remove { alias } => {
                 let question =
-                    format!("Remove {alias} from your contacts, with your name and notes for them?");
+                    format!("Remove {alias} from your contacts, along with your name and notes for them?");
                 options.confirm(output, question).await?;
                 client.remove_contact(&alias).await?
             }

@@ -23,28 +23,28 @@ use crate::session::vault_session::{RequestOptions, VaultSession};
 #[derive(Debug, Clone, PartialEq, Eq, Subcommand, Serialize, Deserialize, ToSchema)]
 #[serde(tag = "command", rename_all = "kebab-case")]
 pub enum ConversationCommand {
-    /// Returns or stores a value of your program. It is encrypted like the rest of the vault, and reaches neither other devices
-    /// nor backups.
+    /// Reads or stores a named value for your program. The value is encrypted like the rest of the vault, and is not copied to
+    /// other devices or backups.
     #[command(skip)]
     #[schema(title = "local-value")]
     LocalValue {
-        /// Its name. All programs share the names, so begin it with the name of yours.
+        /// The name of the value. All programs share one namespace, so start it with your program's name.
         name: String,
-        /// The new value. An empty one deletes it.
+        /// The new value. An empty string deletes the value.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         value: Option<String>,
     },
-    /// Shows the others of a conversation that you are typing.
+    /// Shows a typing indicator to the other people in a chat.
     #[command(
         after_help = "Examples:\n  posthouse typing bob@b.example\n  posthouse typing Garden --stop\n\n\
-It is shown for 5 seconds, is not stored, and reaches only people who are connected."
+The indicator is shown for 5 seconds. It is not stored, so only people who are online see it."
     )]
     #[schema(title = "nothing")]
     Typing {
-        /// The conversation: a person, or a room (name, id, or the beginning of the id).
+        /// The chat: a person, or a group's name, id or id prefix.
         #[arg(value_name = "ALIAS|ROOM")]
         with: String,
-        /// Ends it before the 5 seconds are over.
+        /// Removes the indicator before the 5 seconds are over.
         #[arg(long)]
         #[serde(default)]
         stop: bool,
@@ -55,69 +55,71 @@ It is shown for 5 seconds, is not stored, and reaches only people who are connec
     )]
     #[schema(title = "sent: [sent]")]
     Poll {
-        /// Recipient: a person, a room (name, id, or the beginning of the id), or a broadcast list.
+        /// The recipient: a person, a group (name, id or id prefix), or a broadcast list.
         #[arg(value_name = "ALIAS|ROOM|LIST")]
         to: String,
         /// The question.
         #[arg(allow_hyphen_values = true)]
         question: String,
-        /// The answers, 2 to 20.
+        /// The possible answers (2 to 20).
         #[arg(required = true, num_args = 2.., allow_negative_numbers = true)]
         options: Vec<String>,
     },
-    /// Shows or sets how long messages stay after they are read, for everybody.
+    /// Shows or sets the timer for disappearing messages in a chat.
     #[command(
         after_help = "Examples:\n  posthouse disappear bob@b.example 7d\n  posthouse disappear Garden\n  posthouse disappear Garden off\n\n\
-It applies to everybody, and to messages written from now on. The time starts when a message is read; for its author, when it is sent.\n\
-A dishonest program may keep the message."
+The timer applies to everyone in the chat, and only to new messages. For a recipient, it starts when they read the message. \
+For the sender, it starts when the message is sent.\n\
+A modified client could keep the message anyway."
     )]
     #[schema(title = "disappear")]
     Disappear {
-        /// The conversation: a person, or a room (name, id, or the beginning of the id).
+        /// The chat: a person, or a group's name, id or id prefix.
         #[arg(value_name = "ALIAS|ROOM")]
         with: String,
-        /// A duration such as 30s, 5m, 12h, 7d or 4w, or `off`. Without it the setting is shown.
+        /// A duration such as 30s, 5m, 12h, 7d or 4w, or `off`. If omitted, shows the current setting.
         #[arg(value_name = "TIME|off")]
         after: Option<String>,
     },
-    /// Shows or stores an unfinished text.
+    /// Shows or saves a chat's draft.
     #[command(
         after_help = "Examples:\n  posthouse draft Garden 'Dear all, about the slugs'\n  posthouse draft Garden\n  posthouse draft Garden ''"
     )]
     #[schema(title = "draft")]
     Draft {
-        /// The conversation: a person, or a room (name, id, or the beginning of the id).
+        /// The chat: a person, or a group's name, id or id prefix.
         #[arg(value_name = "ALIAS|ROOM")]
         with: String,
-        /// The draft. An empty text deletes it; without a text it is shown.
+        /// The text of the draft. An empty text deletes the draft. If omitted, shows the current draft.
         #[arg(allow_hyphen_values = true)]
         text: Option<String>,
-        /// The message that the draft answers: its number in `history`. A text without it answers none.
+        /// The number of the message that the draft replies to, as shown by `history`. If you save a text without this, the draft
+        /// is not a reply.
         #[arg(long, value_name = "MESSAGE", value_parser = message_number)]
         #[serde(default, skip_serializing_if = "Option::is_none")]
         reply_to: Option<u64>,
     },
-    /// Stops showing a conversation's messages as they arrive.
+    /// Mutes a chat, so that its messages are not shown as they arrive.
     #[command(
         after_help = "Examples:\n  posthouse mute Garden 8h\n  posthouse mute Garden\n  posthouse mute Garden off\n\n\
-`listen` does not show its messages then, except those that mention you. Nothing is lost: they are in the `inbox`."
+While a chat is muted, `listen` shows only the messages that mention you. You can still read the others with `inbox`."
     )]
     #[schema(title = "room | nothing")]
     Mute {
-        /// The conversation: a person, or a room (name, id, or the beginning of the id).
+        /// The chat: a person, or a group's name, id or id prefix.
         #[arg(value_name = "ALIAS|ROOM")]
         with: String,
-        /// A duration such as 8h or 1w, or `off`. Without it the conversation is muted until you end it.
+        /// A duration such as 8h or 1w, or `off` to unmute. If omitted, the chat stays muted until you unmute it.
         #[arg(value_name = "TIME|off")]
         until: Option<String>,
     },
-    /// Pins a chat to the top of the list.
+    /// Pins a chat to the top of the chat list.
     #[command(
         after_help = "Examples:\n  posthouse pin-chat Garden\n  posthouse pin-chat me\n  posthouse pin-chat Garden --off"
     )]
     #[schema(title = "chat | nothing")]
     PinChat {
-        /// The conversation: a person, or a room (name, id, or the beginning of the id).
+        /// The chat: a person, or a group's name, id or id prefix.
         #[arg(value_name = "ALIAS|ROOM")]
         with: String,
         /// Removes the pin.
@@ -125,46 +127,47 @@ A dishonest program may keep the message."
         #[serde(default)]
         off: bool,
     },
-    /// Archives a conversation: it is listed after the others.
+    /// Archives a chat, which moves it to the end of the chat list.
     #[command(after_help = "Examples:\n  posthouse archive Garden\n  posthouse archive Garden --off")]
     #[schema(title = "room | nothing")]
     Archive {
-        /// The conversation: a person, or a room (name, id, or the beginning of the id).
+        /// The chat: a person, or a group's name, id or id prefix.
         #[arg(value_name = "ALIAS|ROOM")]
         with: String,
-        /// Removes it from the archive.
+        /// Takes the chat out of the archive.
         #[arg(long)]
         #[serde(default)]
         off: bool,
     },
-    /// Marks a conversation as unread.
-    #[command(after_help = "Examples:\n  posthouse unread Garden\n\n`history` removes the mark.")]
+    /// Marks a chat as unread.
+    #[command(after_help = "Examples:\n  posthouse unread Garden\n\n\
+Viewing the chat with `history` also removes the mark.")]
     #[schema(title = "room | nothing")]
     Unread {
-        /// The conversation: a person, or a room (name, id, or the beginning of the id).
+        /// The chat: a person, or a group's name, id or id prefix.
         #[arg(value_name = "ALIAS|ROOM")]
         with: String,
-        /// Removes the mark.
+        /// Removes the unread mark.
         #[arg(long)]
         #[serde(default)]
         off: bool,
     },
-    /// Deletes all messages and files of a chat, on all your devices.
+    /// Deletes all messages and files in a chat, on all your devices.
     #[command(
         after_help = "Examples:\n  posthouse clear bob@b.example\n  posthouse clear bob@b.example --remove\n\n\
-Other people keep theirs. Messages that wait to be sent stay."
+Other people keep their copies. Messages that are still waiting to be sent are not deleted."
     )]
     #[schema(title = "cleared")]
     Clear {
-        /// The conversation: a person, or a room (name, id, or the beginning of the id).
+        /// The chat: a person, or a group's name, id or id prefix.
         #[arg(value_name = "ALIAS|ROOM")]
         with: String,
-        /// Also removes it from the list, until its next message. A group must be left first.
+        /// Also removes the chat from the chat list until its next message. To remove a group, leave it first.
         #[arg(long)]
         #[serde(default)]
         remove: bool,
     },
-    /// Asks whether an address exists. Its owner is not notified.
+    /// Checks whether an address exists. Its owner is not notified.
     #[command(
         after_help = "Examples:\n  posthouse lookup bob@b.example\n  posthouse --json lookup bob@b.example | jq .exists"
     )]
@@ -174,68 +177,70 @@ Other people keep theirs. Messages that wait to be sent stay."
         #[arg(value_parser = address)]
         alias: Alias,
     },
-    /// Shows or sets after how many days a conversation's messages are deleted from this vault.
+    /// Shows or sets how many days this device keeps a chat's messages.
     #[command(
         after_help = "Examples:\n  posthouse retention bob@b.example\n  posthouse retention bob@b.example 30\n  posthouse retention Garden off\n\n\
-Messages are deleted from this vault only; other people keep theirs."
+Messages are deleted only from this device. Other people keep their copies."
     )]
     #[schema(title = "retention")]
     Retention {
-        /// The conversation: a person, or a room (name, id, or the beginning of the id).
+        /// The chat: a person, or a group's name, id or id prefix.
         #[arg(value_name = "ALIAS|ROOM")]
         with: String,
-        /// A number of days, or `off`. Without it the setting is shown.
+        /// A number of days, or `off`. If omitted, shows the current setting.
         #[arg(value_name = "DAYS|off", value_parser = retention)]
         keep: Option<Retention>,
     },
-    /// Shows or sets what others may know of you: receipts, typing, last seen.
+    /// Shows or changes your privacy settings, such as read receipts, typing indicators and last seen.
     #[command(
         after_help = "Examples:\n  posthouse privacy\n  posthouse privacy --last-seen off\n  posthouse privacy bob@b.example --receipts on --last-seen on\n  posthouse privacy Garden --reset\n\n\
-Receipts, typing and last seen work both ways: if you switch one off, you do not see it of others either."
+Receipts, typing indicators and last seen work both ways: if you turn one off, you cannot see it for other people either."
     )]
     #[schema(title = "privacy")]
     Privacy {
-        /// Only in this conversation: a person, or a room (name, id, or the beginning of the id) [default: in all others].
+        /// The chat that the settings apply to: a person, or a group's name, id or id prefix [default: all chats without their
+        /// own settings].
         #[arg(value_name = "ALIAS|ROOM")]
         with: Option<String>,
-        /// Whether others see which messages you have received and read.
+        /// Whether others can see which messages you have received and read.
         #[arg(long, value_name = "on|off", value_parser = switch)]
         receipts: Option<bool>,
-        /// Whether others see that you are typing.
+        /// Whether others can see that you are typing.
         #[arg(long, value_name = "on|off", value_parser = switch)]
         typing: Option<bool>,
-        /// Whether contacts see when you were connected last.
+        /// Whether your contacts can see when you were last online.
         #[arg(long, value_name = "on|off", value_parser = switch)]
         last_seen: Option<bool>,
-        /// Whether links that you send get a preview. Your device then loads their pages, whose servers see its address.
+        /// Whether links that you send get a preview. To create a preview, your device loads the linked page, so the website sees
+        /// your IP address.
         #[arg(long, value_name = "on|off", value_parser = switch, conflicts_with = "with")]
         #[serde(default, skip_serializing_if = "Option::is_none")]
         link_previews: Option<bool>,
-        /// Whether colleagues reach you without a request, where your relay offers that.
+        /// Whether colleagues can message you without a message request, if your relay supports this.
         #[arg(long, value_name = "on|off", value_parser = switch, conflicts_with = "with")]
         #[serde(default, skip_serializing_if = "Option::is_none")]
         colleagues: Option<bool>,
-        /// First removes the settings of the conversation, so that the general ones apply.
+        /// First removes the chat's own settings, so that your general settings apply.
         #[arg(long)]
         #[serde(default)]
         reset: bool,
     },
-    /// Shows or saves the picture of a person or a room, in its full size.
+    /// Shows or saves the full-size picture of a person or a group.
     #[command(
         after_help = "Examples:\n  posthouse picture bob@b.example\n  posthouse picture Garden --to garden.jpg\n\n\
-`profile set --picture` and `room picture` change a picture."
+To change a picture, use `profile set --picture` or `room picture`."
     )]
     #[schema(title = "picture")]
     Picture {
-        /// A person, or a room (name, id, or the beginning of the id) [default: you].
+        /// A person, or a group's name, id or id prefix [default: you].
         #[arg(value_name = "ALIAS|ROOM")]
         with: Option<String>,
-        /// Saves it in this folder, or as this new file.
+        /// Saves the picture in this folder, or as a new file with this name.
         #[arg(long, value_name = "FOLDER|FILE")]
         #[serde(default, skip_serializing_if = "Option::is_none")]
         #[schema(value_type = Option<String>)]
         to: Option<PathBuf>,
-        /// Does not fetch new messages first, which may bring a newer picture.
+        /// Does not check for new messages first, so the picture may be out of date.
         #[arg(long)]
         #[serde(default)]
         offline: bool,
@@ -263,7 +268,7 @@ impl ConversationCommand {
             Self::Typing { with, stop } => {
                 let conversation = resolve::conversation(session, &with, local, output).await?;
                 if !client.typing(&conversation, !stop).await? {
-                    let why = "not sent: typing notifications are switched off for this chat (see `privacy`), or the chat is empty";
+                    let why = "not sent: typing indicators are turned off for this chat (see `privacy`), or the chat is empty";
                     return output.warn("not-told", why).await;
                 }
                 if session.live().is_none() {
@@ -311,7 +316,8 @@ impl ConversationCommand {
                     None => None,
                     Some(Retention::Days(days)) => {
                         let question = format!(
-                            "Delete messages with {with} from this device after {days} days? Older ones go now."
+                            "Delete messages with {with} from this device after {days} days? Older messages will be deleted \
+                             now."
                         );
                         options.confirm(output, question).await?;
                         Some(client.set_retention(&conversation, Some(days)).await?)

@@ -18,72 +18,74 @@ pub(super) const EXAMPLES: &str = "Examples:\n  posthouse device link 7QD4-0MXN-
 #[derive(Debug, Clone, PartialEq, Eq, Subcommand, Serialize, Deserialize, ToSchema)]
 #[serde(tag = "command")]
 pub enum DeviceCommand {
-    /// Lists the devices of the account.
+    /// Lists your linked devices.
     #[command(after_help = "Examples:\n  posthouse device list\n  posthouse --json device list --offline")]
     #[serde(rename = "device-list")]
     #[schema(title = "devices: [device]")]
     List {
-        /// Shows what the vault holds without asking the relay first.
+        /// Uses only the data on this device, without contacting the relay.
         #[arg(long)]
         #[serde(default)]
         offline: bool,
     },
-    /// Links a new device to the account: the one that shows this code after `posthouse link`.
+    /// Links a new device to your account. First run `posthouse link` on the new device to get its code.
     #[command(after_help = "Examples:\n  posthouse device link 7QD4-0MXN-8RTB-2K5W\n\n\
-Both devices then show a number. Answer yes on both only if it is the same; otherwise somebody intercepts the connection.")]
+Both devices then show a number. Answer yes on both only if the numbers match. If they differ, someone is intercepting the \
+connection.")]
     #[serde(rename = "device-link")]
     #[schema(title = "link-number")]
     Link {
-        /// The code, or the content of its QR code.
+        /// The code that the new device shows, or the content of its QR code.
         code: String,
     },
-    /// Adds the new device to the account and its rooms, or ends the linking.
+    /// Adds the new device to the account and its chats, or cancels the linking.
     #[command(skip)]
     #[serde(rename = "device-confirm")]
     #[schema(title = "device")]
     Confirm {
-        /// Whether both devices show the same number.
+        /// Whether both devices show the same confirmation number.
         same: bool,
     },
-    /// Gives a device a name, which your other devices show, too.
+    /// Renames a device. Your other devices also show the new name.
     #[command(after_help = "Examples:\n  posthouse device name 3f9a01c2 Phone")]
     #[serde(rename = "device-name")]
     #[schema(title = "device")]
     Name {
-        /// The device: its name, its id, or the first 4 digits of that or more.
+        /// The device's name, its id, or at least the first 4 digits of its id.
         device: String,
         /// The new name.
         #[arg(allow_hyphen_values = true)]
         name: String,
     },
-    /// Lists the devices that another one has added. They are revoked with it.
+    /// Lists the devices that a given device has added. Revoking that device also revokes them.
     #[command(skip)]
     #[serde(rename = "device-added")]
     #[schema(title = "devices: [device]")]
     Added {
-        /// The device: its name, its id, or the first 4 digits of that or more.
+        /// The device's name, its id, or at least the first 4 digits of its id.
         device: String,
     },
-    /// Revokes a device, with those that it has added: they get nothing more, and are removed from every room. For another
-    /// device than this one, the 24 words are needed.
+    /// Revokes a device and any devices that it added. They are removed from all chats and receive no more messages. To revoke a
+    /// device other than this one, you need your recovery phrase.
     #[command(
         after_help = "Examples:\n  posthouse device revoke Phone\n  posthouse device revoke 3f9a01c2 --yes < words.txt\n\n\
-A stolen device can have added others. At the terminal the command lists them and asks before it revokes them."
+A thief may have used a stolen device to add more devices. In a terminal, the command lists the added devices and asks \
+before revoking them."
     )]
     #[serde(rename = "device-revoke")]
     #[schema(title = "device-revoked")]
     Revoke {
-        /// The device: its name, its id, or the first 4 digits of that or more.
+        /// The device's name, its id, or at least the first 4 digits of its id.
         device: String,
-        /// Does not ask: the devices that it has added are revoked with it.
+        /// Does not ask for confirmation, and also revokes any devices that the revoked device added.
         #[arg(long, short)]
         #[serde(skip)]
         yes: bool,
-        /// Leaves the devices that it has added in the account.
+        /// Keeps the devices that the revoked device added.
         #[arg(long, conflicts_with = "yes")]
         #[serde(default)]
         keep_added: bool,
-        /// The 24 words of the recovery code.
+        /// The recovery phrase (24 words).
         #[arg(skip)]
         words: Option<RecoveryWords>,
     },
@@ -101,7 +103,12 @@ impl DeviceCommand {
             Self::List { offline } => {
                 let devices = match client.devices(!offline).await {
                     Err(error) if !offline => {
-                        output.warn(error.code(), format!("{error}. Shown is what the vault holds")).await?;
+                        output
+                            .warn(
+                                error.code(),
+                                format!("{error}. Showing the device list stored on this device"),
+                            )
+                            .await?;
                         client.devices(false).await?
                     }
                     devices => devices?,

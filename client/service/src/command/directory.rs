@@ -31,10 +31,11 @@ pub(super) async fn teams(
         wanted.push(find_team(client, &own, team.trim()).await?);
     }
     let question = if typed.is_empty() {
-        format!("Let {name} follow no team? Its members stay.")
+        format!("Stop {name} from following any team? Its members will stay.")
     } else {
         format!(
-            "Let {name} follow {}, and no other team? The relay of a team then decides who joins and reads along.",
+            "Make {name} follow {}, and no other team? A team's relay then decides who joins the group and can read its \
+             messages.",
             typed.join(", ")
         )
     };
@@ -60,10 +61,10 @@ pub(super) async fn publish(
     let (client, room) = (session.client(), found.room);
     if let Some(approve) = approve {
         let question = format!(
-            "List {} in the directory? Your relay learns its name and description, and gets an invite link: its operator and \
-             all colleagues can {}.",
+            "List {} in the directory? Your relay will learn the group's name and description, and get an invite link. Your \
+             relay's administrator and all colleagues can then {}.",
             resolve::label(&found),
-            if approve { "ask you to let them in" } else { "join, and read what is written from then on" }
+            if approve { "send you join requests" } else { "join the group and read all new messages" }
         );
         options.confirm(output, question).await?;
         Box::pin(client.list_room(&room, approve)).await?;
@@ -107,7 +108,7 @@ async fn find_team(client: &Client, own: &Domain, typed: &str) -> Result<(Domain
         )),
         _ => Err(Failure::usage(
             "ambiguous-team",
-            format!("several teams are called `{name}`: name one by its id from {list}"),
+            format!("several teams are called `{name}`: use the team's id, which you can find with {list}"),
         )),
     }
 }

@@ -12,7 +12,9 @@ pub(crate) fn seconds(text: &str) -> Result<Option<u64>, Failure> {
     let duration =
         text.parse::<Span>().and_then(|span| span.to_duration(SpanRelativeTo::days_are_24_hours()));
     let seconds = duration.ok().and_then(|duration| u64::try_from(duration.as_secs()).ok());
-    let message = format!("`{text}` is no duration: write a number with s, m, h, d or w, such as 7d, or off");
+    let message = format!(
+        "`{text}` is not a valid duration: use a number followed by s, m, h, d or w (such as 7d), or off"
+    );
     seconds.filter(|seconds| *seconds > 0).map(Some).ok_or_else(|| Failure::usage("bad-time", message))
 }
 

@@ -38,18 +38,18 @@ const COMMON: &[&str] = &[
 static ENGLISH: Language = Language::new(include_str!("../../data/emoji/en.tsv"));
 static GERMAN: Language = Language::new(include_str!("../../data/emoji/de.tsv"));
 
-/// An emoji with its name in a language.
+/// An emoji with its name in the requested language.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct Emoji {
     /// The emoji itself, without a skin tone.
     pub emoji: &'static str,
-    /// Its name, such as "red heart".
+    /// The emoji's name, such as "red heart".
     pub name: &'static str,
-    /// Its short names, such as `heart`. They are the same in all languages.
+    /// The emoji's short names, such as `heart`. They are the same in all languages.
     pub short_names: Vec<&'static str>,
-    /// Where a picker lists it.
+    /// The category under which an emoji picker lists it.
     pub category: EmojiCategory,
-    /// The version of Unicode Emoji that has added it, times ten. Older fonts cannot draw it.
+    /// The Unicode Emoji version that introduced it, multiplied by ten. Older fonts cannot display it.
     pub version: u32,
     /// The emoji in the five skin tones from light to dark, if it has them.
     pub skin_tones: Vec<&'static str>,
@@ -122,7 +122,7 @@ pub fn reaction(typed: &str) -> Result<String, Failure> {
     if !typed.contains(char::is_alphabetic) {
         return Ok(typed.to_owned());
     }
-    let message = format!("`{typed}` is no emoji: write one, or its name, such as heart or thumbsup");
+    let message = format!("`{typed}` is not an emoji: enter an emoji or its name, such as heart or thumbsup");
     Err(Failure::usage("bad-reaction", message))
 }
 

@@ -26,7 +26,7 @@ pub(super) async fn run(
     let disappearing = if after == 0 { session.client().disappearing_messages().await? } else { 0 };
     if disappearing > 0 {
         let message = format!(
-            "the export contains messages that are meant to disappear ({disappearing}): they stay in it until you delete it"
+            "the export contains disappearing messages ({disappearing}): they will stay in the export until you delete it"
         );
         output.warn("export-keeps-disappearing", message).await?;
     }

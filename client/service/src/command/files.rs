@@ -34,7 +34,7 @@ pub(super) fn full(path: &Path) -> Result<PathBuf, Failure> {
     if path.to_str().is_none() {
         return Err(Failure::usage(
             "bad-file-name",
-            format!("the name {shown} is not in UTF-8: rename the file"),
+            format!("the file name {shown} is not valid UTF-8: rename the file"),
         ));
     }
     std::path::absolute(path)
@@ -86,7 +86,8 @@ pub(super) async fn save(
         None => message.files.iter().map(|file| file.number).collect(),
     };
     if numbers.is_empty() {
-        let message = format!("message {local} has no files: `history` shows which messages have some");
+        let message =
+            format!("message {local} has no files: `history` shows which messages have attachments");
         return Err(Failure::new(Exit::NotFound, "unknown-file", message));
     }
     let to = target(to.unwrap_or(Path::new(".")), numbers.len())?;

@@ -24,7 +24,7 @@ const MAX_RESULTS: u64 = 1000;
 #[derive(Debug, Clone, PartialEq, Eq, Subcommand, Serialize, Deserialize, ToSchema)]
 #[serde(tag = "command", rename_all = "kebab-case")]
 pub enum HistoryCommand {
-    /// Shows messages as they arrive, until Ctrl-C. Other commands still work.
+    /// Shows messages as they arrive, until you press Ctrl-C. You can run other commands in the meantime.
     #[command(
         after_help = "Examples:\n  posthouse listen\n  posthouse --json listen | jq 'select(.type == \"message\")'"
     )]
@@ -38,7 +38,7 @@ pub enum HistoryCommand {
     #[command(after_help = "Examples:\n  posthouse inbox\n  posthouse --json inbox --offline")]
     #[schema(title = "messages: [message]")]
     Inbox {
-        /// Shows what the vault holds without asking the relay first.
+        /// Uses only the data on this device, without contacting the relay.
         #[arg(long)]
         #[serde(default)]
         offline: bool,
@@ -55,64 +55,65 @@ pub enum HistoryCommand {
     #[command(skip)]
     #[schema(title = "nothing")]
     MarkRead {
-        /// The `local` of each message.
+        /// The message numbers (`local`).
         locals: Vec<u64>,
     },
-    /// Lists the rooms: pinned ones first, then the last used.
+    /// Lists your direct chats and groups: pinned ones first, then the most recently used.
     #[command(after_help = "Examples:\n  posthouse rooms\n  posthouse --json rooms | jq .unread")]
     #[schema(title = "rooms: [room]")]
     Rooms {
-        /// Leaves out this many rooms, which an earlier page had.
+        /// Skips this many rooms, for paging.
         #[arg(skip)]
         #[serde(default)]
         skip: usize,
-        /// Shows what the vault holds without asking the relay first.
+        /// Uses only the data on this device, without contacting the relay.
         #[arg(long)]
         #[serde(default)]
         offline: bool,
     },
-    /// Lists the chats: groups, people, your notes, and what waits for you in each.
+    /// Lists your groups, direct chats and notes to self, and what is new in each.
     #[command(
         after_help = "Examples:\n  posthouse chats\n  posthouse --json chats | jq 'select(.failed > 0).key'"
     )]
     #[schema(title = "chats: [chat]")]
     Chats {
-        /// Only these chats, each named by its `key` or by the id of one of its rooms.
+        /// Only these chats. Identify each chat by its `key` or by the id of one of its rooms.
         #[arg(skip)]
         #[serde(default)]
         only: Vec<String>,
-        /// Leaves out this many chats, which an earlier page had.
+        /// Skips this many chats, for paging.
         #[arg(skip)]
         #[serde(default)]
         skip: usize,
-        /// Shows what the vault holds without asking the relay first.
+        /// Uses only the data on this device, without contacting the relay.
         #[arg(long)]
         #[serde(default)]
         offline: bool,
     },
-    /// Shows the last messages of a conversation, oldest first.
+    /// Shows the latest messages in a chat, oldest first.
     #[command(
         after_help = "Examples:\n  posthouse history bob@b.example --limit 20\n  posthouse history Garden --pinned\n  posthouse history Garden --pictures\n  posthouse --json history bob@b.example --before 120 --limit 20\n  posthouse --json history bob@b.example --after 120 --limit 20"
     )]
     #[schema(title = "messages: [message | preview]")]
     History {
-        /// The conversation: a person, or a room (name, id, or the beginning of the id).
+        /// The chat: a person, or a group's name, id or id prefix.
         #[arg(value_name = "ALIAS|ROOM")]
         with: String,
-        /// Maximum number of messages: the last ones [JSON-RPC: 100 by default, at most 1000].
+        /// Shows at most this many messages, counting back from the newest [JSON-RPC: 100 by default, at most 1000].
         #[arg(long, value_name = "N")]
         limit: Option<u64>,
-        /// Only messages before this one: its number, which is `local` in JSON.
+        /// Only messages before the message with this number (`local` in JSON).
         #[arg(long, value_name = "ID")]
         before: Option<u64>,
-        /// Only messages after this one. With a limit, the first of them, unless `before` is given too.
+        /// Only messages after the message with this number. With a limit, the earliest of these are shown, unless `before` is
+        /// also given.
         #[arg(long, value_name = "ID")]
         after: Option<u64>,
-        /// As `after`, but with this message itself.
+        /// Like `after`, but includes the message with this number.
         #[arg(skip)]
         #[serde(default, skip_serializing_if = "Option::is_none")]
         from: Option<u64>,
-        /// Only messages since this day, such as 2026-11-20. With a limit, the first of them.
+        /// Only messages from this date on, such as 2026-11-20. With a limit, the earliest of these are shown.
         #[arg(long, value_name = "DATE", value_parser = moment, conflicts_with = "after")]
         #[serde(default, skip_serializing_if = "Option::is_none")]
         since: Option<Millis>,
@@ -124,31 +125,31 @@ pub enum HistoryCommand {
         #[arg(long)]
         #[serde(default)]
         starred: bool,
-        /// Shows what the vault holds without asking the relay first.
+        /// Uses only the data on this device, without contacting the relay.
         #[arg(long)]
         #[serde(default)]
         offline: bool,
-        /// Shows small pictures of files: in the best form for this terminal, or in the given one.
+        /// Shows thumbnails of attachments, in the given format or the best one for this terminal.
         #[arg(long, value_name = "FORM", num_args = 0..=1, require_equals = true, default_missing_value = "auto")]
         #[serde(skip)]
         pictures: Option<PictureChoice>,
-        /// Returns small pictures of files, too.
+        /// Also returns thumbnails of attachments.
         #[arg(skip)]
         #[serde(default, skip_serializing_if = "std::ops::Not::not")]
         previews: bool,
-        /// Whether the timers of the messages start [default: true]. With `false`, call `mark_read` when a person has seen them.
+        /// Whether to start the timers of disappearing messages [default: true]. If `false`, call `mark_read` once the user has
+        /// seen the messages.
         #[arg(skip = true)]
         #[serde(default = "yes")]
         #[schema(required = false)]
         mark_read: bool,
     },
-    /// Shows the thread of a message: its first message and all replies, also those to replies.
-    #[command(
-        after_help = "Examples:\n  posthouse thread 120\n\nIt shows what the vault holds. `history` and `inbox` fetch new messages."
-    )]
+    /// Shows the thread that a message belongs to: the first message and all replies, including replies to replies.
+    #[command(after_help = "Examples:\n  posthouse thread 120\n\n\
+This command shows only messages that are already on this device. To fetch new messages, run `history` or `inbox`.")]
     #[schema(title = "messages: [message]")]
     Thread {
-        /// Any message of the thread: its number in `history`, which is `local` in JSON.
+        /// The number of any message in the thread, as shown by `history` (`local` in JSON).
         #[arg(value_parser = message_number)]
         message: u64,
         /// Whether the timers of the messages start. Programs use `mark_read`.
@@ -162,69 +163,69 @@ pub enum HistoryCommand {
         after_help = "Examples:\n  posthouse search cellar\n  posthouse search '\"cellar key\" pot' --with bob@b.example --limit 20\n  \
 posthouse search roses --with Garden\n  posthouse --json search key --since 2026-01-01 --until 2026-02-01\n  \
 posthouse search key --before 120\n\n\
-Words and parts of words are found, in any case; what stands between quotation marks stays together."
+The search ignores case and also matches parts of words. Put words in double quotes to search for an exact phrase."
     )]
     #[schema(title = "messages: [message]")]
     Search {
-        /// Words or parts of words. Words between quotation marks stay together.
+        /// The words or parts of words to find. Put words in double quotes to search for an exact phrase.
         #[arg(allow_hyphen_values = true)]
         text: String,
-        /// Only in this conversation: a person, or a room (name, id, or the beginning of the id).
+        /// Searches only this chat: a person, or a group's name, id or id prefix.
         #[arg(long, value_name = "ALIAS|ROOM", allow_hyphen_values = true)]
         with: Option<String>,
-        /// Only messages before this one: its number, which is `local` in JSON.
+        /// Only messages before the message with this number (`local` in JSON).
         #[arg(long, value_name = "ID")]
         before: Option<u64>,
-        /// Only messages after this one. If there are more than the limit, those that follow it directly.
+        /// Only messages after the message with this number. If there are more than the limit, the earliest are shown.
         #[arg(long, value_name = "ID", conflicts_with = "before")]
         after: Option<u64>,
-        /// Only messages sent on this day or later, such as 2026-11-20 or 2026-11-20T11:35 by your clock; 2026-11-20T11:35Z is
-        /// UTC [JSON-RPC: milliseconds since 1970].
+        /// Only messages sent on or after this date, such as 2026-11-20, 2026-11-20T11:35 (local time) or 2026-11-20T11:35Z (UTC)
+        /// [JSON-RPC: milliseconds since 1970].
         #[arg(long, value_name = "DATE", value_parser = moment)]
         since: Option<Millis>,
-        /// Only messages sent before this day.
+        /// Only messages sent before this date.
         #[arg(long, value_name = "DATE", value_parser = moment)]
         until: Option<Millis>,
-        /// Maximum number of messages: the newest ones [JSON-RPC: 100 by default].
+        /// Shows at most this many messages, counting back from the newest [JSON-RPC: 100 by default].
         #[arg(long, value_name = "N", default_value_t = 50, value_parser = clap::value_parser!(u64).range(1..=MAX_RESULTS))]
         #[serde(default)]
         limit: u64,
     },
-    /// Shows who has received and read a message of yours.
+    /// Shows who has received and read a message that you sent.
     #[command(
         after_help = "Examples:\n  posthouse receipts 120\n  posthouse --timeout 60 receipts 120 --wait\n  posthouse --json receipts 120 | jq '.people[] | select(.state == \"read\").alias'\n\n\
-A message's number is the `local` of `--json send` and `--json history`."
+In the output of `--json send` and `--json history`, the message number is the field `local`."
     )]
     #[schema(title = "receipts")]
     Receipts {
-        /// The message: its number in `history`, which is `local` in JSON.
+        /// The message number, as shown by `history` (`local` in JSON).
         #[arg(value_parser = message_number)]
         message: u64,
-        /// Waits until everybody has it, at most until the timeout.
+        /// Waits until everyone has received the message, or until the timeout.
         #[arg(long)]
         #[serde(default)]
         wait: bool,
-        /// Shows what the vault holds without asking the relay first.
+        /// Uses only the data on this device, without contacting the relay.
         #[arg(long, conflicts_with = "wait")]
         #[serde(default)]
         offline: bool,
     },
-    /// Writes all messages as JSON lines, or as a page for people.
+    /// Exports all messages as JSON lines or as an HTML page.
     #[command(
         after_help = "Examples:\n  posthouse export letters.jsonl\n  posthouse export --format html letters.html\n  posthouse export | wc -l"
     )]
     #[schema(title = "messages: [message]")]
     Export {
-        /// The file to write; it must not exist yet [default, or `-`: standard output].
+        /// The file to create, which must not exist yet, or `-` for standard output [default: standard output].
         #[serde(default)]
         #[schema(ignore)]
         file: Option<PathBuf>,
-        /// The format.
+        /// The output format.
         #[arg(long, value_enum, default_value = "json")]
         #[serde(default)]
         #[schema(ignore)]
         format: ExportFormat,
-        /// Only messages after this one: its `local`.
+        /// Only messages after the message with this number (`local`).
         #[arg(skip)]
         #[serde(default)]
         after: u64,

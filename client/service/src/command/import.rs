@@ -30,33 +30,34 @@ const MAX_NAMED: usize = 20;
 #[derive(Debug, Clone, PartialEq, Eq, Subcommand, Serialize, Deserialize, ToSchema)]
 #[serde(tag = "command", rename_all = "kebab-case")]
 pub enum ImportCommand {
-    /// Imports chats from WhatsApp, Telegram, Signal, Element or Slack, or the JSON lines of `export`.
+    /// Imports chats from WhatsApp, Telegram, Signal, Element or Slack, or a JSON file created by `export`.
     #[command(
         after_help = "Examples:\n  posthouse import WhatsApp-Chat.zip\n  posthouse import chat.txt --me Alice --dates day-first --into bob --yes\n  \
 posthouse import letters.jsonl --skip-bad\n\n\
-An export of another program is shown first, with questions. Imported messages are marked, because a file does not prove who wrote \
-them, and are sent to nobody else. Importing a file twice changes nothing; `imports remove` undoes it."
+For an export from another messenger, the command first shows a summary and asks a few questions. Imported messages are \
+marked as imported, because a file does not prove who wrote them. They are not sent to anyone else. Importing the same file \
+again changes nothing. To undo an import, use `imports remove`."
     )]
     #[schema(title = "imported")]
     Import {
-        /// The export: a file, a zip or a folder.
+        /// The export: a file, a zip archive or a folder.
         #[schema(value_type = String)]
         file: PathBuf,
         /// Its content, if it is not read from its path.
         #[arg(skip)]
         #[serde(skip)]
         streams: Vec<FileStream>,
-        /// Your name in the export, or `nobody`.
+        /// Your name in the export, or `nobody` if none of its messages are yours.
         #[arg(long, value_name = "NAME")]
         me: Option<String>,
-        /// The order in dates that can be read in several ways: `day-first`, `month-first` or `year-first`.
+        /// How to read ambiguous dates: `day-first`, `month-first` or `year-first`.
         #[arg(long, value_name = "ORDER")]
         dates: Option<String>,
-        /// The zone of times that name none, such as Europe/Berlin. The default is that of this machine.
+        /// The time zone for timestamps that have none, such as Europe/Berlin [default: this machine's time zone].
         #[arg(long)]
         zone: Option<String>,
-        /// The contact or group that continues the chat. For one of several chats, put its number and `=` in front; with nothing
-        /// after that, the chat stands alone.
+        /// The contact or group to import the chat into. If the export has several chats, put the chat's number and `=` first, as
+        /// in `1=Garden`. With nothing after the `=`, the chat is imported as a separate chat.
         #[arg(long, value_name = "CHAT")]
         #[serde(default)]
         into: Vec<String>,
@@ -64,31 +65,31 @@ them, and are sent to nobody else. Importing a file twice changes nothing; `impo
         #[arg(long, value_name = "NUMBERS", value_delimiter = ',')]
         #[serde(default)]
         only: Vec<u64>,
-        /// Shows what the export contains, and imports nothing.
+        /// Shows what the export contains, without importing anything.
         #[arg(long)]
         #[serde(skip)]
         preview: bool,
-        /// Skips invalid JSON lines of `export`, instead of importing nothing.
+        /// Skips invalid lines in a file created by `export`. By default, nothing is imported if a line is invalid.
         #[arg(long)]
         #[serde(default)]
         skip_bad: bool,
     },
-    /// Returns what an export of another program contains.
+    /// Returns a summary of an export from another messenger.
     #[command(skip)]
     #[schema(title = "import-preview")]
     ImportPreview {
-        /// The export: a file, a zip or a folder.
+        /// The export: a file, a zip archive or a folder.
         #[schema(value_type = String)]
         file: PathBuf,
         /// Its content, if it is not read from its path.
         #[serde(skip)]
         streams: Vec<FileStream>,
-        /// As for `import`.
+        /// See the parameter of the same name of `import`.
         dates: Option<String>,
-        /// As for `import`.
+        /// See the parameter of the same name of `import`.
         zone: Option<String>,
     },
-    /// Stops the running import from another program. What it has stored stays.
+    /// Cancels the running import from another messenger. Messages that were already imported are kept.
     #[command(skip)]
     #[schema(title = "nothing")]
     ImportCancel,
@@ -98,17 +99,17 @@ them, and are sent to nobody else. Importing a file twice changes nothing; `impo
 #[derive(Debug, Clone, PartialEq, Eq, Subcommand, Serialize, Deserialize, ToSchema)]
 #[serde(tag = "command")]
 pub enum ImportsCommand {
-    /// Lists the imports from other programs.
+    /// Lists your imports from other messengers.
     #[command(after_help = "Examples:\n  posthouse imports list")]
     #[serde(rename = "imports-list")]
     #[schema(title = "imports: [past-import]")]
     List,
-    /// Deletes the messages and files that an import has added, on all your devices.
+    /// Deletes the messages and files that an import added, on all your devices.
     #[command(after_help = "Examples:\n  posthouse imports remove 5f3a09c2")]
     #[serde(rename = "imports-remove")]
     #[schema(title = "import-removed")]
     Remove {
-        /// The id of the import.
+        /// The import's id, as shown by `imports list`.
         import: String,
     },
 }
@@ -197,7 +198,7 @@ impl ImportsCommand {
         options
             .confirm(
                 output,
-                format!("Delete the {} messages from {}, on all your devices?", found.messages, found.name),
+                format!("Delete the {} messages from {} on all your devices?", found.messages, found.name),
             )
             .await?;
         session.client().remove_import(&import).await?;
@@ -207,7 +208,7 @@ impl ImportsCommand {
 }
 
 fn cancelled() -> Failure {
-    let message = "the import was stopped: run it again to continue, or remove what it has stored with `imports remove`";
+    let message = "the import was cancelled: run it again to continue, or delete what was already imported with `imports remove`";
     Failure::new(Exit::Interrupted, "import-cancelled", message)
 }
 
@@ -218,7 +219,7 @@ fn cancelled() -> Failure {
 pub fn check_answers(preview: &ImportPreview, me: Option<&str>) -> Result<Option<String>, Failure> {
     if !preview.dates.is_empty() {
         let message =
-            "the dates can be read in several ways: add --dates day-first, month-first or year-first";
+            "the dates in this export are ambiguous: add --dates day-first, month-first or year-first";
         return Err(Failure::usage("import-needs-dates", message));
     }
     let people = &preview.people;
@@ -239,7 +240,7 @@ pub fn check_answers(preview: &ImportPreview, me: Option<&str>) -> Result<Option
     );
     Err(Failure::usage(
         "import-needs-me",
-        format!("say with --me who you are in this export: {named}{more}, or {NOBODY}"),
+        format!("use --me to say who you are in this export: {named}{more}, or {NOBODY}"),
     ))
 }
 
@@ -269,7 +270,9 @@ async fn places(
         let several = || {
             Failure::usage(
                 "usage",
-                format!("the export has several chats: say which one, as in --into 1={choice}"),
+                format!(
+                    "the export contains several chats: specify the chat's number, as in --into 1={choice}"
+                ),
             )
         };
         let (number, name) = numbered.or(single).ok_or_else(several)?;
@@ -299,10 +302,10 @@ async fn own_export(
 ) -> Result<(), Failure> {
     let done = session.client().import(file, skip_bad).await?;
     for bad in &done.bad {
-        output.warn("bad-line", format!("line {} was left out: {}", bad.number, bad.why)).await?;
+        output.warn("bad-line", format!("line {} was skipped: {}", bad.number, bad.why)).await?;
     }
     if done.expired > 0 {
-        let message = format!("disappearing messages whose time is over were left out: {}", done.expired);
+        let message = format!("skipped disappearing messages that have already expired: {}", done.expired);
         output.warn("import-expired", message).await?;
     } else if done.added + done.known + done.skipped == 0 {
         output.warn("import-empty", "the file is empty: export the chat again").await?;
@@ -324,8 +327,9 @@ pub fn order_name(order: DateOrder) -> &'static str {
 }
 
 fn times(dates: Option<String>, zone: Option<String>) -> Result<ExportTimes, Failure> {
-    let dates = serde_json::from_value(dates.into())
-        .map_err(|_| Failure::usage("usage", "the order of dates is day-first, month-first or year-first"))?;
+    let dates = serde_json::from_value(dates.into()).map_err(|_| {
+        Failure::usage("usage", "the date order must be day-first, month-first or year-first")
+    })?;
     let mut times = ExportTimes::default();
     (times.dates, times.zone) = (dates, zone);
     Ok(times)

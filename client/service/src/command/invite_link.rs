@@ -31,86 +31,88 @@ const MAX_USES: u64 = 1000;
 #[derive(Debug, Clone, PartialEq, Eq, Subcommand, Serialize, Deserialize, ToSchema)]
 #[serde(tag = "command")]
 pub enum InviteLinkCommand {
-    /// Creates an invite link: whoever has it may come into the room.
+    /// Creates an invite link. Anyone who has the link can join the group.
     #[command(
         name = "link",
         after_help = "Examples:\n  posthouse room link Garden\n  posthouse room link Garden --approve --uses 10 --days 7\n\n\
-Each of your devices lets people in, and tells you who asks, whenever it is connected: `listen` does it at once. Relays learn nothing of a link."
+Whenever one of your devices is online, it adds the people who used the link and shows you join requests. While `listen` is \
+running, this happens immediately. Relays learn nothing about the link."
     )]
     #[serde(rename = "room-link")]
     #[schema(title = "room-link")]
     Create {
-        /// The room: its name, its id, or the first 8 digits of that or more.
+        /// The group's name, its id, or at least the first 8 digits of its id.
         room: String,
-        /// You decide on each who follows it: see `room applicants`.
+        /// Requires your approval for each person who uses the link: see `room applicants`.
         #[arg(long)]
         #[serde(default)]
         approve: bool,
-        /// Maximum number of people who can join with it [default: no limit].
+        /// Maximum number of people who can join with the link [default: no limit].
         #[arg(long, value_name = "N", value_parser = clap::value_parser!(u64).range(1..=MAX_USES))]
         uses: Option<u64>,
-        /// Number of days for which it is valid [default: until it is withdrawn].
+        /// Number of days until the link expires [default: valid until you revoke it].
         #[arg(long, value_name = "N", value_parser = clap::value_parser!(u64).range(1..=MAX_DAYS))]
         days: Option<u64>,
     },
-    /// Lists your invite links to a room.
+    /// Lists your invite links for a group.
     #[command(name = "links", after_help = "Examples:\n  posthouse room links Garden")]
     #[serde(rename = "room-links")]
     #[schema(title = "links: [room-link]")]
     List {
-        /// The room: its name, its id, or the first 8 digits of that or more.
+        /// The group's name, its id, or at least the first 8 digits of its id.
         room: String,
     },
-    /// Withdraws an invite link: nobody can join with it any more.
+    /// Revokes an invite link, so that no one else can join with it.
     #[command(name = "unlink", after_help = "Examples:\n  posthouse room unlink Garden 3")]
     #[serde(rename = "room-unlink")]
     #[schema(title = "room-link")]
     Revoke {
-        /// The room: its name, its id, or the first 8 digits of that or more.
+        /// The group's name, its id, or at least the first 8 digits of its id.
         room: String,
-        /// The link, or its number, which is `id` in JSON.
+        /// The link, or its number (`id` in JSON).
         link: String,
     },
-    /// Follows an invite link, and waits for a while to be let in.
+    /// Joins a group with an invite link, and waits briefly for the result.
     #[command(after_help = "Examples:\n  posthouse room join posthouse:join/alice@a.example/4ODg…\n\n\
-The person who made the link is asked. If their devices are offline, one answers later. Run the same command again to see the state.")]
+Your request goes to the person who created the link. If all their devices are offline, it is answered later. To check the \
+status, run the same command again.")]
     #[serde(rename = "room-join")]
     #[schema(title = "join")]
     Join {
-        /// The complete link.
+        /// The complete invite link.
         link: String,
     },
-    /// Lists who asks to be let into a room.
+    /// Lists a group's pending join requests.
     #[command(after_help = "Examples:\n  posthouse room applicants Garden")]
     #[serde(rename = "room-applicants")]
     #[schema(title = "applicants: [applicant]")]
     Applicants {
-        /// The room: its name, its id, or the first 8 digits of that or more.
+        /// The group's name, its id, or at least the first 8 digits of its id.
         room: String,
-        /// Shows what the vault holds without asking the relay first.
+        /// Uses only the data on this device, without contacting the relay.
         #[arg(long)]
         #[serde(default)]
         offline: bool,
     },
-    /// Admits people who ask to join.
+    /// Approves join requests.
     #[command(after_help = "Examples:\n  posthouse room admit Garden dave@b.example")]
     #[serde(rename = "room-admit")]
     #[schema(title = "changes: [change]")]
     Admit {
-        /// The room: its name, its id, or the first 8 digits of that or more.
+        /// The group's name, its id, or at least the first 8 digits of its id.
         room: String,
-        /// The people.
+        /// The people to approve.
         #[arg(value_name = "ALIAS", required = true, value_parser = address)]
         members: Vec<Alias>,
     },
-    /// Refuses people who ask to be let in.
+    /// Declines join requests.
     #[command(after_help = "Examples:\n  posthouse room refuse Garden mallory@m.example")]
     #[serde(rename = "room-refuse")]
     #[schema(title = "refused: [applicant-refused]")]
     Refuse {
-        /// The room: its name, its id, or the first 8 digits of that or more.
+        /// The group's name, its id, or at least the first 8 digits of its id.
         room: String,
-        /// The people.
+        /// The people to decline.
         #[arg(value_name = "ALIAS", required = true, value_parser = address)]
         members: Vec<Alias>,
     },
@@ -206,9 +208,9 @@ async fn join(
     output.line(Line::Join(join.clone())).await?;
     match join.state {
         JoinState::Refused | JoinState::Unanswered => {
-            let why = join.reason.unwrap_or_else(|| "the link leads nowhere".to_owned());
+            let why = join.reason.unwrap_or_else(|| "the link does not work".to_owned());
             let code = join.code.as_deref().unwrap_or("link-failed");
-            let message = format!("could not join by the link of {}: {why}", join.maker);
+            let message = format!("could not join with the link from {}: {why}", join.maker);
             Err(Failure::new(Exit::Refused, code, message))
         }
         _ => Ok(()),
@@ -239,7 +241,11 @@ impl JoinProgress<'_> {
                 self.output.warn(&notice.code, notice.detail).await?;
             }
             Event::Disconnected { reason, .. } => {
-                let what = if self.join.queued { "not asked yet" } else { "the answer cannot arrive now" };
+                let what = if self.join.queued {
+                    "the join request has not been sent yet"
+                } else {
+                    "the answer cannot be received right now"
+                };
                 self.output.warn("waiting", format!("{what}: {reason}")).await?;
                 return Ok(true);
             }

@@ -27,20 +27,20 @@ const MAX_DESCRIBED: usize = 200;
 #[derive(Debug, Clone, PartialEq, Eq, Subcommand, Serialize, Deserialize, ToSchema)]
 #[serde(tag = "command", rename_all = "kebab-case")]
 pub enum MessageCommand {
-    /// Sends a text or files. Without a connection they are stored: the next command that connects sends them, and `retry`
-    /// finishes a long upload.
+    /// Sends a message or files. If you are offline, the message is queued and sent by the next command that connects. Use
+    /// `retry` to finish a long upload.
     #[command(
         after_help = "Examples:\n  posthouse send bob@b.example 'Dear Bob'\n  posthouse send Garden 'The roses are out'\n  posthouse send bob@b.example --file roses.jpg --caption 'Look!'\n  tail -f log | posthouse send bob@b.example - --lines\n  posthouse send bob@b.example -- \"$text\""
     )]
     #[schema(title = "sent: [sent]")]
     Send {
-        /// Recipient: a person such as bob@b.example, a room (name, id, or the beginning of the id), or a broadcast list.
+        /// The recipient: a person such as bob@b.example, a group (name, id or id prefix), or a broadcast list.
         to: String,
-        /// The text, or - to read it from standard input. After --, everything is text.
+        /// The message text, or - to read it from standard input. Everything after -- is treated as text.
         #[arg(allow_hyphen_values = true, required_unless_present = "files")]
         #[serde(skip)]
         text: Option<String>,
-        /// With -: every line of standard input is a message of its own.
+        /// With -, sends each line of standard input as a separate message.
         #[arg(long)]
         #[serde(skip)]
         lines: bool,
@@ -48,12 +48,12 @@ pub enum MessageCommand {
         #[arg(skip)]
         #[serde(skip)]
         is_literal: bool,
-        /// Texts, each a message of its own, sent in this order. With files, the first one is their caption.
+        /// The texts to send, in order, each as a separate message. With `files`, the first text is the caption.
         #[arg(skip)]
         #[serde(default)]
         texts: Vec<String>,
-        /// Files to send as one message. Pictures are made smaller, and lose what they say about place and camera. - is standard
-        /// input.
+        /// The files to send in one message, or - for standard input. Pictures are scaled down, and their location and camera
+        /// data is removed.
         #[arg(long = "file", value_name = "FILE", num_args = 1..)]
         #[serde(default, skip_serializing_if = "Vec::is_empty")]
         #[schema(value_type = Vec<String>)]
@@ -62,23 +62,23 @@ pub enum MessageCommand {
         #[arg(skip)]
         #[serde(skip)]
         streams: Vec<FileStream>,
-        /// A text that belongs to the files.
+        /// A caption for the files.
         #[arg(long, requires = "files", conflicts_with = "text", allow_hyphen_values = true)]
         #[serde(skip)]
         caption: Option<String>,
-        /// The name of the file for the others.
+        /// The file name that recipients see.
         #[arg(long, requires = "files")]
         #[serde(default, skip_serializing_if = "Option::is_none")]
         name: Option<String>,
-        /// The name of each file for the others, in the same order.
+        /// The file names that recipients see, in the same order as `files`.
         #[arg(skip)]
         #[serde(default, skip_serializing_if = "Vec::is_empty")]
         names: Vec<String>,
-        /// Sends pictures in their full size. Only their metadata is removed.
+        /// Sends pictures at full size. Only their metadata is removed.
         #[arg(long, requires = "files")]
         #[serde(default, skip_serializing_if = "std::ops::Not::not")]
         as_file: bool,
-        /// Changes nothing, so that also the metadata is sent, such as the place where a picture was taken.
+        /// Sends files unchanged, including metadata such as location data.
         #[arg(long, requires = "files", conflicts_with = "as_file")]
         #[serde(default, skip_serializing_if = "std::ops::Not::not")]
         original: bool,
@@ -86,74 +86,75 @@ pub enum MessageCommand {
         #[arg(long, requires = "files", conflicts_with_all = ["as_file", "original"])]
         #[serde(default, skip_serializing_if = "std::ops::Not::not")]
         voice: bool,
-        /// Asks the others' clients to delete the files after they were opened. Nobody can enforce this.
+        /// Sends the files as view once: the recipients' apps are asked to delete them after opening. This cannot be enforced.
         #[arg(long, requires = "files")]
         #[serde(default, skip_serializing_if = "std::ops::Not::not")]
         once: bool,
-        /// Sends it as a reply to this message of the same conversation: its number in `history`, which is `local` in JSON.
+        /// Sends the message as a reply to the message with this number (`local` in JSON), which must be in the same chat.
         #[arg(long, value_name = "MESSAGE", value_parser = message_number, conflicts_with = "lines")]
         #[serde(default, skip_serializing_if = "Option::is_none")]
         reply_to: Option<u64>,
-        /// Makes no preview of a link, even if `privacy` has switched previews on.
+        /// Does not add a link preview, even if previews are turned on in `privacy`.
         #[arg(long)]
         #[serde(default, skip_serializing_if = "std::ops::Not::not")]
         no_preview: bool,
-        /// A key that no other send has, of at most 64 bytes. If the call is repeated with it, nothing is sent twice. Not for lists.
+        /// A unique idempotency key of at most 64 bytes. If you repeat the call with the same key, nothing is sent twice. Not
+        /// supported for broadcast lists.
         #[arg(skip)]
         #[serde(default, skip_serializing_if = "Option::is_none")]
         key: Option<String>,
     },
-    /// Returns the preview of the first link in a text, if `privacy` has switched previews on and the page has one. The next
-    /// `send` with that link uses it.
+    /// Returns a preview of the first link in a text, if previews are turned on in `privacy` and the page provides one. The next
+    /// `send` with that link reuses the preview.
     #[command(skip)]
     #[schema(title = "previews: [link-preview]")]
     Preview {
         /// The text.
         text: String,
     },
-    /// Saves the files of a message.
+    /// Saves a message's attachments.
     #[command(
         after_help = "Examples:\n  posthouse save 120\n  posthouse save 120 --to ~/Pictures\n  posthouse save 120 --file 2 --to roses.jpg"
     )]
     #[schema(title = "saved: [saved]")]
     Save {
-        /// The message: its number in `history`, which is `local` in JSON.
+        /// The message number, as shown by `history` (`local` in JSON).
         #[arg(value_parser = message_number)]
         message: u64,
-        /// Only this file, if the message has several: 1 for the first one.
+        /// Saves only the attachment with this number, counting from 1.
         #[arg(long, value_name = "NUMBER")]
         #[serde(default, skip_serializing_if = "Option::is_none")]
         file: Option<u64>,
-        /// A folder, or the name of a new file. A folder whose name ends with / is created [default: the current folder].
+        /// A folder, or the name of a new file. If the path ends with /, the folder is created [default: the current folder].
         #[arg(long, value_name = "FOLDER|FILE")]
         #[serde(default, skip_serializing_if = "Option::is_none")]
         #[schema(value_type = Option<String>)]
         to: Option<PathBuf>,
     },
-    /// Returns a part of a file of a message: from `offset` to the end, at most one mebibyte.
+    /// Returns up to 1 MiB of an attachment, starting at `offset`.
     #[command(skip)]
     #[schema(title = "file-part")]
     ReadFile {
-        /// The message: its number in `history`, which is `local` in JSON.
+        /// The message number, as shown by `history` (`local` in JSON).
         message: u64,
-        /// The number of the file in the message [default: 1].
+        /// The file's number within the message [default: 1].
         #[serde(default = "first_file")]
         #[schema(required = false)]
         file: u64,
-        /// Position in the file, bytes [default: 0].
+        /// The position in the file, in bytes [default: 0].
         #[serde(default)]
         offset: u64,
-        /// Returns the small picture of the file instead, which came with the message.
+        /// Returns the thumbnail that came with the message, instead of the file.
         #[serde(default)]
         preview: bool,
     },
-    /// Asks the others in the conversation to upload a file again that no relay has any more.
+    /// Asks the other people in the chat to upload a file again, when it is no longer stored on any relay.
     #[command(skip)]
     #[schema(title = "nothing")]
     RequestFile {
-        /// The message: its number in `history`, which is `local` in JSON.
+        /// The message number, as shown by `history` (`local` in JSON).
         message: u64,
-        /// The number of the file in the message [default: 1].
+        /// The file's number within the message [default: 1].
         #[serde(default = "first_file")]
         #[schema(required = false)]
         file: u64,
@@ -164,13 +165,13 @@ pub enum MessageCommand {
     )]
     #[schema(title = "sent: [sent]")]
     Reply {
-        /// The message: its number in `history`, which is `local` in JSON.
+        /// The message number, as shown by `history` (`local` in JSON).
         #[arg(value_parser = message_number)]
         message: u64,
-        /// The reply. With files, it is their caption.
+        /// The text of the reply. If you attach files, this is their caption.
         #[arg(allow_hyphen_values = true, required_unless_present = "files")]
         text: Option<String>,
-        /// Files that belong to the reply. On the command line, each has a --file of its own. `send` has more options for them.
+        /// The files to attach. On the command line, repeat --file for each file. `send` has more options for attachments.
         #[arg(long = "file", value_name = "FILE")]
         #[serde(default, skip_serializing_if = "Vec::is_empty")]
         #[schema(value_type = Vec<String>)]
@@ -182,75 +183,74 @@ pub enum MessageCommand {
     )]
     #[schema(title = "sent: [sent]")]
     React {
-        /// The message: its number in `history`, which is `local` in JSON.
+        /// The message number, as shown by `history` (`local` in JSON).
         #[arg(value_parser = message_number)]
         message: u64,
-        /// An emoji. The command line also takes its name, such as heart.
+        /// An emoji. On the command line you can also use its name, such as heart.
         #[arg(required_unless_present = "take_back", allow_negative_numbers = true)]
         reaction: Option<String>,
-        /// Removes the reaction; without one, all of yours to this message.
+        /// Removes this reaction. If no emoji is given, removes all your reactions to the message.
         #[arg(long)]
         #[serde(default)]
         take_back: bool,
     },
-    /// Changes the text of a message of yours, for everybody.
-    #[command(
-        after_help = "Examples:\n  posthouse edit 120 'Dear Bob, at eight'\n\nEverybody sees the new text, and that it was changed. Of a poll, only the question can be changed."
-    )]
+    /// Edits a message that you sent, for everyone.
+    #[command(after_help = "Examples:\n  posthouse edit 120 'Dear Bob, at eight'\n\n\
+Everyone sees the new text, marked as edited. In a poll, you can edit only the question.")]
     #[schema(title = "sent: [sent]")]
     Edit {
-        /// The message: its number in `history`, which is `local` in JSON.
+        /// The message number, as shown by `history` (`local` in JSON).
         #[arg(value_parser = message_number)]
         message: u64,
         /// The new text.
         #[arg(allow_hyphen_values = true)]
         text: String,
     },
-    /// Deletes a message for everybody, or only here.
+    /// Deletes a message for everyone, or only on this device.
     #[command(after_help = "Examples:\n  posthouse delete 120\n  posthouse delete 120 --here\n\n\
-Everybody sees that a message was deleted. People who have read it know it, and a dishonest program may keep it.")]
+Everyone sees that a message was deleted. People may have read it already, and a modified client could keep it.")]
     #[schema(title = "sent: [sent | deleted]")]
     Delete {
-        /// The message: its number in `history`, which is `local` in JSON.
+        /// The message number, as shown by `history` (`local` in JSON).
         #[arg(value_parser = message_number)]
         message: u64,
-        /// Only from this vault: nobody is told, and the others keep it.
+        /// Deletes the message only on this device. Other people keep it and are not notified.
         #[arg(long)]
         #[serde(default)]
         here: bool,
     },
-    /// Forwards a message with its files.
+    /// Forwards a message with its attachments.
     #[command(
         after_help = "Examples:\n  posthouse forward 120 carol@c.example\n  posthouse forward 120 Garden\n  posthouse forward 120 Garden --file 2"
     )]
     #[schema(title = "sent: [sent]")]
     Forward {
-        /// The message: its number in `history`, which is `local` in JSON.
+        /// The message number, as shown by `history` (`local` in JSON).
         #[arg(value_parser = message_number)]
         message: u64,
-        /// Recipient: a person, a room (name, id, or the beginning of the id), or a broadcast list.
+        /// The recipient: a person, a group (name, id or id prefix), or a broadcast list.
         #[arg(value_name = "ALIAS|ROOM|LIST")]
         to: String,
-        /// Only this file, without the caption: 1 for the first one.
+        /// Forwards only the attachment with this number, counting from 1, without the caption.
         #[arg(long, value_name = "NUMBER")]
         #[serde(default, skip_serializing_if = "Option::is_none")]
         file: Option<u64>,
     },
-    /// Sends a failed message again, with its files, or finishes an interrupted upload.
+    /// Resends a failed message with its attachments, or finishes an interrupted upload.
     #[command(after_help = "Examples:\n  posthouse retry 120")]
     #[schema(title = "sent: [sent]")]
     Retry {
-        /// The message: its number in `history`, which is `local` in JSON.
+        /// The message number, as shown by `history` (`local` in JSON).
         #[arg(value_parser = message_number)]
         message: u64,
     },
-    /// Pins a message for everybody.
+    /// Pins a message for everyone in the chat.
     #[command(
         after_help = "Examples:\n  posthouse pin 120\n  posthouse pin 120 --off\n  posthouse history Garden --pinned"
     )]
     #[schema(title = "sent: [sent]")]
     Pin {
-        /// The message: its number in `history`, which is `local` in JSON.
+        /// The message number, as shown by `history` (`local` in JSON).
         #[arg(value_parser = message_number)]
         message: u64,
         /// Removes the pin.
@@ -258,13 +258,13 @@ Everybody sees that a message was deleted. People who have read it know it, and 
         #[serde(default)]
         off: bool,
     },
-    /// Marks a message for yourself.
+    /// Stars a message. Only you can see the star.
     #[command(
         after_help = "Examples:\n  posthouse star 120\n  posthouse star 120 --off\n  posthouse history Garden --starred"
     )]
     #[schema(title = "message")]
     Star {
-        /// The message: its number in `history`, which is `local` in JSON.
+        /// The message number, as shown by `history` (`local` in JSON).
         #[arg(value_parser = message_number)]
         message: u64,
         /// Removes the star.
@@ -272,11 +272,11 @@ Everybody sees that a message was deleted. People who have read it know it, and 
         #[serde(default)]
         off: bool,
     },
-    /// Votes in a poll. Another vote replaces the one before.
+    /// Votes in a poll. Voting again replaces your previous vote.
     #[command(after_help = "Examples:\n  posthouse vote 120 2\n  posthouse vote 120 --take-back")]
     #[schema(title = "sent: [sent]")]
     Vote {
-        /// The poll: its number in `history`, which is `local` in JSON.
+        /// The poll's message number, as shown by `history` (`local` in JSON).
         #[arg(value_parser = message_number)]
         message: u64,
         /// The number of the answer.
@@ -340,7 +340,7 @@ impl MessageCommand {
             Self::Send { files, name: Some(_), .. } if files.len() > 1 => {
                 return Err(Failure::usage(
                     "bad-file-name",
-                    "--name is for one file: send the files one by one, or omit it",
+                    "--name works with only one file: send the files one at a time, or omit --name",
                 ));
             }
             Self::Send { files, .. } => {
@@ -431,13 +431,15 @@ impl MessageCommand {
                     && Recipient::of(session, message).await? != to
                 {
                     let why =
-                        format!("message {message} is in another conversation: `reply` answers it there");
+                        format!("message {message} is in another chat: use `reply` to reply to it there");
                     return Err(Failure::usage("usage", why));
                 }
                 if key.as_ref().is_some_and(|key| key.len() > MAX_KEY || matches!(to, Recipient::List(_))) {
                     return Err(Failure::usage(
                         "usage",
-                        format!("a key has at most {MAX_KEY} bytes, and is not for a list"),
+                        format!(
+                            "`key` must be at most {MAX_KEY} bytes long, and cannot be used with a broadcast list"
+                        ),
                     ));
                 }
                 let mut messages = self.new_messages();
@@ -478,13 +480,13 @@ impl MessageCommand {
             }
             Self::Delete { message, here: true } => {
                 let shown = describe(session, *message).await?;
-                options.confirm(output, format!("Delete this message here?\n{shown}\n")).await?;
+                options.confirm(output, format!("Delete this message on this device?\n{shown}\n")).await?;
                 client.delete_here(*message).await?;
                 return output.line(Line::Deleted { message: *message }).await;
             }
             Self::Delete { message, .. } => {
                 let shown = describe(session, *message).await?;
-                options.confirm(output, format!("Delete this message for everybody?\n{shown}\n")).await?;
+                options.confirm(output, format!("Delete this message for everyone?\n{shown}\n")).await?;
                 (*message, OutgoingAction::Delete(*message))
             }
             Self::Reply { message, text, files } => {
@@ -494,8 +496,7 @@ impl MessageCommand {
             }
             Self::Edit { message, text } => {
                 if !client.message(*message).await?.admits_edit(text) {
-                    let why =
-                        "votes refer to the answers of a poll, so those cannot be changed: send a new poll";
+                    let why = "the answers of a poll cannot be changed, because votes refer to them: send a new poll";
                     return Err(Failure::usage("bad-poll", why));
                 }
                 (*message, OutgoingAction::Edit(*message, text))
@@ -504,7 +505,7 @@ impl MessageCommand {
             Self::Pin { message, off } => (*message, OutgoingAction::Pin(*message, !off)),
             Self::Vote { message, take_back: true, .. } => (*message, OutgoingAction::RemoveVote(*message)),
             Self::Vote { message, option, .. } => {
-                let missing = || Failure::usage("no-option", "name the number of an answer");
+                let missing = || Failure::usage("no-option", "specify the number of an answer");
                 (*message, OutgoingAction::Vote(*message, option.ok_or_else(missing)?))
             }
             Self::React { message, reaction: Some(typed), take_back: true } => {
@@ -519,7 +520,7 @@ impl MessageCommand {
                 (*message, OutgoingAction::RemoveReaction(*message, None))
             }
             Self::React { message, reaction, .. } => {
-                let missing = || Failure::usage("bad-reaction", "name the reaction, such as an emoji");
+                let missing = || Failure::usage("bad-reaction", "specify a reaction, such as an emoji");
                 (*message, OutgoingAction::React(*message, reaction.as_deref().ok_or_else(missing)?))
             }
         };
@@ -575,7 +576,7 @@ async fn describe(session: &VaultSession, message: u64) -> Result<String, Failur
     let message = session.client().message(message).await?;
     let author = match message.direction {
         Direction::Out => "you".to_owned(),
-        Direction::In => message.sender.map_or_else(|| "somebody".to_owned(), |alias| alias.to_string()),
+        Direction::In => message.sender.map_or_else(|| "someone".to_owned(), |alias| alias.to_string()),
     };
     let text = legible_line(message.text.as_deref().unwrap_or("(no text)"));
     let end = text.char_indices().nth(MAX_DESCRIBED).map_or(text.len(), |(end, _)| end);

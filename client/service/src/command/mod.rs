@@ -77,7 +77,7 @@ pub enum Request {
     /// Commands that import messages.
     #[command(flatten)]
     Import(ImportCommand),
-    /// Lists and removes imports from other programs.
+    /// Lists and removes imports from other messengers.
     #[command(subcommand, arg_required_else_help = true, after_help = import::EXAMPLES)]
     Imports(ImportsCommand),
     /// Commands on the settings of a conversation.
@@ -86,28 +86,28 @@ pub enum Request {
     /// Commands on people.
     #[command(flatten)]
     Person(PersonCommand),
-    /// Names people, and keeps notes about them.
+    /// Manages your contacts, and your names and notes for them.
     #[command(subcommand, arg_required_else_help = true, after_help = contact::CONTACT_EXAMPLES)]
     Contact(ContactCommand),
-    /// Shows and changes what people say of themselves.
+    /// Shows profiles, and changes your own.
     #[command(subcommand, arg_required_else_help = true, after_help = contact::PROFILE_EXAMPLES)]
     Profile(ProfileCommand),
-    /// Makes and changes groups and announcement rooms.
+    /// Creates and manages groups and announcement groups.
     #[command(subcommand, arg_required_else_help = true, after_help = room::EXAMPLES)]
     Room(RoomCommand),
-    /// Makes and changes broadcast lists: people to whom you write at once.
+    /// Manages broadcast lists, which send one message to several people separately.
     #[command(subcommand, arg_required_else_help = true, after_help = broadcast_list::EXAMPLES)]
     List(ListCommand),
-    /// Lists, links, names and revokes the devices of the account.
+    /// Lists, links, renames and revokes your devices.
     #[command(subcommand, arg_required_else_help = true, after_help = device::EXAMPLES)]
     Device(DeviceCommand),
-    /// Sets how a push service wakes this device when something waits for it.
+    /// Sets up push notifications that wake this device when messages are waiting.
     #[command(subcommand, arg_required_else_help = true, after_help = wake::EXAMPLES)]
     Wake(WakeCommand),
-    /// Moves the account to another relay, or deletes it.
+    /// Moves your account to another relay, or deletes it.
     #[command(subcommand, arg_required_else_help = true, after_help = account::EXAMPLES)]
     Account(AccountCommand),
-    /// Writes, checks and restores encrypted backups.
+    /// Creates, verifies and restores encrypted backups.
     #[command(subcommand, arg_required_else_help = true, after_help = backup::EXAMPLES)]
     Backup(BackupCommand),
 }
@@ -182,14 +182,14 @@ impl Request {
         Some(match self {
             Self::History(HistoryCommand::Inbox { .. }) => "Nothing new.",
             Self::History(HistoryCommand::Rooms { .. } | HistoryCommand::Chats { .. }) => {
-                "No chats yet. Write to somebody: `posthouse send bob@b.example Hello`"
+                "No chats yet. Send someone a message: `posthouse send bob@b.example Hello`"
             }
             Self::History(HistoryCommand::History { .. }) => "No messages.",
-            Self::History(HistoryCommand::Search { .. }) => "No message contains that.",
-            Self::Person(PersonCommand::Requests { .. }) => "Nobody asks to talk.",
-            Self::Person(PersonCommand::Presence { .. } | PersonCommand::Reject { .. }) => "Nobody.",
+            Self::History(HistoryCommand::Search { .. }) => "No matching messages.",
+            Self::Person(PersonCommand::Requests { .. }) => "No message requests.",
+            Self::Person(PersonCommand::Presence { .. } | PersonCommand::Reject { .. }) => "No one.",
             Self::Contact(ContactCommand::Pin { off: false, .. }) => "The account is pinned.",
-            Self::Contact(ContactCommand::Pin { .. }) => "The link is forgotten.",
+            Self::Contact(ContactCommand::Pin { .. }) => "The pin was removed.",
             Self::Imports(ImportsCommand::List) => "No imports. See `posthouse import --help`",
             Self::Contact(ContactCommand::List) => "No contacts yet.",
             Self::List(ListCommand::Show { .. }) => {
@@ -276,8 +276,8 @@ pub async fn recovery_code_warning(client: &Client) -> Result<Option<Line>, Fail
     }
     let alias = client.whoami().await?.alias;
     let message = format!(
-        "the 24 words of your recovery code were never shown: without them a lost device cannot be replaced. \
-         `posthouse register {alias}` shows them, while no `listen` runs"
+        "your recovery phrase has never been shown, and you need it to replace a lost device. To see it, stop any running \
+         `listen` and run `posthouse register {alias}`"
     );
     Ok(Some(Line::Warning { code: "words-unseen".to_owned(), message }))
 }

@@ -104,10 +104,7 @@ pub(super) async fn send_backlog(
         return Ok(());
     }
     output
-        .warn(
-            "move-continues",
-            format!("{left} invitations are being sent; each hundred takes up to a minute"),
-        )
+        .warn("move-continues", format!("sending {left} invitations, which takes up to a minute per hundred"))
         .await?;
     let end = CancellationToken::new();
     let watch = async {

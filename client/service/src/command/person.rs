@@ -18,142 +18,144 @@ use crate::session::vault_session::{RequestOptions, VaultSession};
 #[derive(Debug, Clone, PartialEq, Eq, Subcommand, Serialize, Deserialize, ToSchema)]
 #[serde(tag = "command", rename_all = "kebab-case")]
 pub enum PersonCommand {
-    /// Shows the alias, account and device of this profile.
+    /// Shows the address, account and device of this profile.
     #[command(
         after_help = "Examples:\n  posthouse whoami\n  posthouse whoami --link\n  posthouse --profile work --json whoami"
     )]
     #[schema(title = "identity")]
     Whoami {
-        /// Shows your contact link. Whoever uses it in place of your alias cannot be led to another account.
+        /// Shows your contact link. People who use it instead of your address are sure to reach your account, and not an
+        /// impostor's.
         #[arg(long)]
         #[serde(skip)]
         link: bool,
     },
-    /// Returns your contact link. Whoever uses it in place of your alias cannot be led to another account.
+    /// Returns your contact link. People who use it instead of your address are sure to reach your account, and not an
+    /// impostor's.
     #[command(skip)]
     #[schema(title = "contact-link")]
     ContactLink,
-    /// Shows which relays learn what about you, and open warnings. It reads only the vault.
+    /// Shows what each relay can learn about you, and any unresolved warnings. Uses only the data on this device.
     #[command(after_help = "Examples:\n  posthouse audit\n  posthouse audit Garden")]
     #[schema(title = "audit")]
     Audit {
-        /// One conversation: a person, or a room (name, id, or the beginning of the id) [default: all].
+        /// Only this chat: a person, or a group's name, id or id prefix [default: all chats].
         #[arg(value_name = "ALIAS|ROOM")]
         with: Option<String>,
     },
-    /// Finds colleagues, teams or listed groups in the directory of your organisation.
+    /// Searches your organisation's directory for colleagues, teams or listed groups.
     #[command(
         after_help = "Examples:\n  posthouse directory anna\n  posthouse directory --teams\n  posthouse directory --groups choir\n  posthouse directory --at b.example miller\n\n\
-The relay sees what you search for."
+The relay can see your search terms."
     )]
     #[schema(title = "directory")]
     Directory {
-        /// Each must begin a word of the name [default: all entries].
+        /// The search terms. Each term must match the start of a word in the name [default: all entries].
         #[serde(default)]
         words: Vec<String>,
-        /// Finds teams.
+        /// Searches for teams.
         #[arg(long)]
         #[serde(default)]
         teams: bool,
-        /// Finds groups that you can join.
+        /// Searches for groups that you can join.
         #[arg(long, conflicts_with = "teams")]
         #[serde(default)]
         groups: bool,
-        /// The domain of a partner, whose directory is searched.
+        /// Searches the directory of the partner organisation with this domain.
         #[arg(long, value_name = "DOMAIN")]
         #[schema(value_type = Option<String>)]
         at: Option<Domain>,
-        /// Continues at the position that the previous page has named.
+        /// Shows the next page, starting at the position that the previous page returned.
         #[arg(long, value_name = "POS", allow_hyphen_values = true)]
         after: Option<String>,
     },
-    /// Lists who asks to talk. What they wrote is shown after you accept them.
+    /// Lists message requests. You see the senders' messages after you accept them.
     #[command(after_help = "Examples:\n  posthouse requests")]
     #[schema(title = "requests: [request]")]
     Requests {
-        /// Shows what the vault holds without asking the relay first.
+        /// Uses only the data on this device, without contacting the relay.
         #[arg(long)]
         #[serde(default)]
         offline: bool,
     },
-    /// Accepts somebody who asks to talk.
+    /// Accepts a message request.
     #[command(after_help = "Examples:\n  posthouse accept bob@b.example")]
     #[schema(title = "contact")]
     Accept {
-        /// The person.
+        /// The person's address.
         #[arg(value_parser = address)]
         alias: Alias,
     },
-    /// Blocks somebody. They do not see that.
+    /// Blocks someone. They are not notified.
     #[command(after_help = "Examples:\n  posthouse block mallory@m.example")]
     #[schema(title = "contact")]
     Block {
-        /// The person.
+        /// The person's address.
         #[arg(value_parser = address)]
         alias: Alias,
     },
-    /// Rejects the requests of one person, or all.
-    #[command(
-        after_help = "Examples:\n  posthouse reject mallory@m.example\n  posthouse reject --all\n\nThey are not told, and may ask again; `block` prevents that."
-    )]
+    /// Rejects one person's message requests, or all requests.
+    #[command(after_help = "Examples:\n  posthouse reject mallory@m.example\n  posthouse reject --all\n\n\
+The sender is not notified and can send another request. To prevent that, use `block`.")]
     #[schema(title = "rejected: [contact]")]
     Reject {
-        /// The person.
+        /// The person's address.
         #[arg(required_unless_present = "all", conflicts_with = "all", value_parser = address)]
         alias: Option<Alias>,
-        /// Rejects everybody who asks to talk.
+        /// Rejects all message requests.
         #[arg(long)]
         #[serde(default)]
         all: bool,
     },
-    /// Writes a report about somebody, and sends it to the operator of your relay with --send.
+    /// Creates an abuse report about someone. With --send, sends it to your relay's administrator.
     #[command(
         after_help = "Examples:\n  posthouse report mallory@m.example --why 'sells fake roses' > report.txt\n  \
 posthouse report mallory@m.example --message 120 --message 121 --send\n\n\
-A relay cannot read messages, so the report shows some to its operator. Without --send nothing is sent: you can give it to the operator of their relay, too. It shows the messages that you choose, \
-or the last 10 that they wrote to you alone, and nothing in it proves who wrote them."
+Relays cannot read messages, so the report includes some for the administrator to read: the messages that you choose, or \
+else the last 10 direct messages that the person sent you. The report does not prove who wrote them. Without --send, the \
+report is only printed, so you can also pass it to the administrator of the person's relay."
     )]
     #[schema(title = "report")]
     Report {
-        /// The person.
+        /// The person's address.
         #[arg(value_parser = address)]
         alias: Alias,
-        /// The reason.
+        /// The reason for the report.
         #[arg(long, value_name = "TEXT", allow_hyphen_values = true)]
         why: Option<String>,
-        /// Messages of theirs to show, by number; the option may be repeated [default: the last 10].
+        /// The number of one of their messages to include. Repeat the option to include several [default: the last 10].
         #[arg(long = "message", value_name = "MESSAGE", value_parser = message_number)]
         #[serde(default)]
         messages: Vec<u64>,
-        /// Sends the report to the operator of your relay.
+        /// Sends the report to your relay's administrator.
         #[arg(long)]
         #[serde(default)]
         send: bool,
     },
-    /// Shows the safety number to compare with somebody.
+    /// Shows the safety number to compare with a contact.
     #[command(
         after_help = "Examples:\n  posthouse verify bob@b.example\n  posthouse verify bob@b.example --same"
     )]
     #[schema(title = "safety-number")]
     Verify {
-        /// The person.
+        /// The person's address.
         #[arg(value_parser = address)]
         alias: Alias,
-        /// Records that you have compared the number with theirs, and that the two are the same.
+        /// Records that you have compared the safety number with theirs, and that the numbers match.
         #[arg(long)]
         #[serde(default)]
         same: bool,
     },
-    /// Shows when contacts were connected last.
+    /// Shows when your contacts were last online.
     #[command(
         after_help = "Examples:\n  posthouse presence\n  posthouse --json presence bob@b.example | jq .last_seen"
     )]
     #[schema(title = "people: [presence]")]
     Presence {
-        /// The person [default: all contacts].
+        /// The person's address [default: all contacts].
         #[arg(value_parser = address)]
         alias: Option<Alias>,
-        /// Shows what the vault holds without asking the relay first.
+        /// Uses only the data on this device, without contacting the relay.
         #[arg(long)]
         #[serde(default)]
         offline: bool,
@@ -209,7 +211,10 @@ impl PersonCommand {
             }
             Self::Reject { alias, all } => {
                 if alias.is_none() && !all {
-                    return Err(Failure::usage("usage", "name whom to reject, or say that it is all"));
+                    return Err(Failure::usage(
+                        "usage",
+                        "specify whose request to reject, or use `all` to reject every request",
+                    ));
                 }
                 session.refresh(options, output).await?;
                 for peer in client.reject(alias.as_ref()).await? {

@@ -28,7 +28,8 @@ pub(super) async fn run(
         let message = match with {
             Some(with) => {
                 format!(
-                    "no picture of {with} has arrived: that of a person comes with their next message, once you have written to them"
+                    "no picture of {with} has arrived yet: a person's picture arrives with their next message after you have \
+                     messaged them"
                 )
             }
             None => "you have no picture: choose one with `posthouse profile set --picture FILE`".to_owned(),

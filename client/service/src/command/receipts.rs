@@ -26,7 +26,9 @@ pub(super) async fn run(
         }
         if !is_delivered(&session.client().receipts(message).await?) {
             let secs = options.timeout.as_secs();
-            output.warn("not-delivered", format!("not everybody has the message within {secs} s")).await?;
+            output
+                .warn("not-delivered", format!("not everyone received the message within {secs} s"))
+                .await?;
         }
     } else {
         session.refresh(options, output).await?;

@@ -33,9 +33,9 @@ Examples:
   posthouse send Garden 'The roses are out'
   posthouse room link Garden --approve
 
-ROOM is the room's name, its id, or the first 8 digits of that or more; `posthouse room show` shows the id.
-A change is decided by the relay that orders the room's changes. What cannot be decided now is kept, and goes on with the next \
-command that connects.";
+ROOM is the group's name, its id, or at least the first 8 digits of its id. `posthouse room show` shows the id.\n\
+Each change must be confirmed by the group's hub, the relay that puts the group's changes in order. A change that cannot be \
+confirmed right away is queued, and the next command that connects retries it.";
 
 /// `room …`
 #[derive(Debug, Clone, PartialEq, Eq, Subcommand, Serialize, Deserialize)]
@@ -53,89 +53,89 @@ pub enum RoomCommand {
 #[derive(Debug, Clone, PartialEq, Eq, Subcommand, Serialize, Deserialize, ToSchema)]
 #[serde(tag = "command")]
 pub enum GroupCommand {
-    /// Creates a group, or an announcement room.
+    /// Creates a group or an announcement group.
     #[command(
         after_help = "Examples:\n  posthouse room create Garden bob@b.example carol@c.example\n  posthouse room create News --announcement --description 'What is new' bob@b.example\n  posthouse room create Everybody --suite classic"
     )]
     #[serde(rename = "room-create")]
     #[schema(title = "room-created")]
     Create {
-        /// The name.
+        /// The name of the group.
         name: String,
-        /// People to invite.
+        /// The people to invite.
         #[arg(value_name = "ALIAS", value_parser = address)]
         #[serde(default)]
         members: Vec<Alias>,
-        /// Only admins and owners write in it.
+        /// Creates an announcement group, in which only admins and owners can post.
         #[arg(long)]
         #[serde(default)]
         announcement: bool,
-        /// The description.
+        /// The group's description.
         #[arg(long, value_name = "TEXT", default_value = "", allow_hyphen_values = true)]
         #[serde(default)]
         description: String,
-        /// The ciphersuite; the classic one admits more devices.
+        /// The cipher suite. `classic` allows more devices, but is not post-quantum.
         #[arg(long, value_name = "SUITE", default_value = "post-quantum", value_enum)]
         #[serde(default)]
         suite: SuiteName,
     },
-    /// Shows a room: its members, who may do what, and which changes wait.
+    /// Shows a group's members, permissions and pending changes.
     #[command(after_help = "Examples:\n  posthouse room show Garden\n  posthouse --json room show 3f9a01c2")]
     #[serde(rename = "room-show")]
     #[schema(title = "room-details")]
     Show {
-        /// The room: its name, its id, or the first 8 digits of that or more.
+        /// The group's name, its id, or at least the first 8 digits of its id.
         room: String,
-        /// Shows what the vault holds without asking the relay first.
+        /// Uses only the data on this device, without contacting the relay.
         #[arg(long)]
         #[serde(default)]
         offline: bool,
     },
-    /// Adds people to a room.
+    /// Adds people to a group.
     #[command(after_help = "Examples:\n  posthouse room add Garden dave@b.example erin@c.example")]
     #[serde(rename = "room-add")]
     #[schema(title = "changes: [change]")]
     Add {
-        /// The room: its name, its id, or the first 8 digits of that or more.
+        /// The group's name, its id, or at least the first 8 digits of its id.
         room: String,
-        /// The people.
+        /// The people to add.
         #[arg(value_name = "ALIAS", required = true, value_parser = address)]
         members: Vec<Alias>,
     },
-    /// Removes people from a room.
+    /// Removes people from a group.
     #[command(after_help = "Examples:\n  posthouse room remove Garden dave@b.example")]
     #[serde(rename = "room-remove")]
     #[schema(title = "changes: [change]")]
     Remove {
-        /// The room: its name, its id, or the first 8 digits of that or more.
+        /// The group's name, its id, or at least the first 8 digits of its id.
         room: String,
-        /// The people: an alias, or the account's id where no alias is known.
+        /// The people to remove, each by address, or by account id if the address is unknown.
         #[arg(value_name = "ALIAS", required = true)]
         #[schema(value_type = Vec<Person>)]
         members: Vec<Who>,
     },
-    /// Leaves a room.
+    /// Leaves a group.
     #[command(after_help = "Examples:\n  posthouse room leave Garden")]
     #[serde(rename = "room-leave")]
     #[schema(title = "room-left")]
     Leave {
-        /// The room: its name, its id, or the first 8 digits of that or more.
+        /// The group's name, its id, or at least the first 8 digits of its id.
         room: String,
     },
-    /// Makes somebody an admin, or an owner.
+    /// Makes a member an admin or an owner.
     #[command(
         after_help = "Examples:\n  posthouse room promote Garden bob@b.example\n  posthouse room promote Garden bob@b.example --owner"
     )]
     #[serde(rename = "room-promote")]
     #[schema(title = "change")]
     Promote {
-        /// The room: its name, its id, or the first 8 digits of that or more.
+        /// The group's name, its id, or at least the first 8 digits of its id.
         room: String,
-        /// The person: an alias, or the account's id where no alias is known.
+        /// The person's address, or their account id if the address is unknown.
         #[arg(value_name = "ALIAS")]
         #[schema(value_type = Person)]
         member: Who,
-        /// Makes them an owner.
+        /// Makes the member an owner instead of an admin.
         #[arg(long)]
         #[serde(default)]
         owner: bool,
@@ -145,21 +145,21 @@ pub enum GroupCommand {
     #[serde(rename = "room-demote")]
     #[schema(title = "change")]
     Demote {
-        /// The room: its name, its id, or the first 8 digits of that or more.
+        /// The group's name, its id, or at least the first 8 digits of its id.
         room: String,
-        /// The person: an alias, or the account's id where no alias is known.
+        /// The person's address, or their account id if the address is unknown.
         #[arg(value_name = "ALIAS")]
         #[schema(value_type = Person)]
         member: Who,
     },
-    /// Removes somebody, who cannot be added again.
+    /// Removes someone from a group and prevents them from being added again.
     #[command(after_help = "Examples:\n  posthouse room ban Garden mallory@m.example")]
     #[serde(rename = "room-ban")]
     #[schema(title = "change")]
     Ban {
-        /// The room: its name, its id, or the first 8 digits of that or more.
+        /// The group's name, its id, or at least the first 8 digits of its id.
         room: String,
-        /// The person: an alias, or the account's id where no alias is known.
+        /// The person's address, or their account id if the address is unknown.
         #[arg(value_name = "ALIAS")]
         #[schema(value_type = Person)]
         member: Who,
@@ -169,45 +169,45 @@ pub enum GroupCommand {
     #[serde(rename = "room-unban")]
     #[schema(title = "change")]
     Unban {
-        /// The room: its name, its id, or the first 8 digits of that or more.
+        /// The group's name, its id, or at least the first 8 digits of its id.
         room: String,
-        /// The person: an alias, or the account's id where no alias is known.
+        /// The person's address, or their account id if the address is unknown.
         #[arg(value_name = "ALIAS")]
         #[schema(value_type = Person)]
         member: Who,
     },
-    /// Renames a room.
+    /// Renames a group.
     #[command(after_help = "Examples:\n  posthouse room rename Garden 'Garden and orchard'")]
     #[serde(rename = "room-rename")]
     #[schema(title = "room-profile")]
     Rename {
-        /// The room: its name, its id, or the first 8 digits of that or more.
+        /// The group's name, its id, or at least the first 8 digits of its id.
         room: String,
         /// The new name.
         #[arg(allow_hyphen_values = true)]
         name: String,
     },
-    /// Changes the description of a room.
+    /// Changes a group's description.
     #[command(after_help = "Examples:\n  posthouse room describe Garden 'Who waters when'")]
     #[serde(rename = "room-describe")]
     #[schema(title = "room-profile")]
     Describe {
-        /// The room: its name, its id, or the first 8 digits of that or more.
+        /// The group's name, its id, or at least the first 8 digits of its id.
         room: String,
-        /// The description.
+        /// The new description.
         #[arg(value_name = "TEXT", allow_hyphen_values = true)]
         description: String,
     },
-    /// Changes the picture of a room, or removes it.
+    /// Changes or removes a group's picture.
     #[command(
         after_help = "Examples:\n  posthouse room picture Garden rose.png\n  posthouse room picture Garden --clear"
     )]
     #[serde(rename = "room-picture")]
     #[schema(title = "room-profile")]
     Picture {
-        /// The room: its name, its id, or the first 8 digits of that or more.
+        /// The group's name, its id, or at least the first 8 digits of its id.
         room: String,
-        /// A PNG, JPEG, GIF or WebP file. A large one is made smaller.
+        /// A PNG, JPEG, GIF or WebP file. Large pictures are scaled down.
         #[arg(required_unless_present = "clear", conflicts_with = "clear")]
         #[serde(skip)]
         file: Option<PathBuf>,
@@ -215,11 +215,11 @@ pub enum GroupCommand {
         #[arg(long)]
         #[serde(skip)]
         clear: bool,
-        /// The bytes of an image file; without them the picture is removed.
+        /// The contents of an image file. If omitted, the picture is removed.
         #[arg(skip)]
         picture: Option<Base64>,
     },
-    /// Changes who may do what. Options that you leave out change nothing.
+    /// Changes a group's permissions. Anything that you do not specify stays as it is.
     #[command(
         after_help = "Examples:\n  posthouse room policy Garden --add member\n  posthouse room policy Garden --write admin --change owner",
         group = ArgGroup::new("least").required(true).multiple(true).args(["write", "add", "change"])
@@ -227,110 +227,116 @@ pub enum GroupCommand {
     #[serde(rename = "room-policy")]
     #[schema(title = "change")]
     Policy {
-        /// The room: its name, its id, or the first 8 digits of that or more.
+        /// The group's name, its id, or at least the first 8 digits of its id.
         room: String,
-        /// The lowest role that may write.
+        /// The lowest role that may post.
         #[arg(long, value_name = "ROLE", value_enum)]
         write: Option<RoleName>,
         /// The lowest role that may add people.
         #[arg(long, value_name = "ROLE", value_enum)]
         add: Option<RoleName>,
-        /// The lowest role that may change name, picture and settings.
+        /// The lowest role that may change the group's name, picture and settings.
         #[arg(long, value_name = "ROLE", value_enum)]
         change: Option<RoleName>,
     },
-    /// Makes somebody else the owner. You stay as an admin.
+    /// Transfers ownership of a group to another member. You become an admin.
     #[command(after_help = "Examples:\n  posthouse room transfer Garden bob@b.example")]
     #[serde(rename = "room-transfer")]
     #[schema(title = "change")]
     Transfer {
-        /// The room: its name, its id, or the first 8 digits of that or more.
+        /// The group's name, its id, or at least the first 8 digits of its id.
         room: String,
-        /// The person: an alias, or the account's id where no alias is known.
+        /// The person's address, or their account id if the address is unknown.
         #[arg(value_name = "ALIAS")]
         #[schema(value_type = Person)]
         member: Who,
     },
-    /// Shows or sets the teams that a group follows: who joins one is added, and who leaves it is removed.
+    /// Shows or sets the teams that a group follows. People who join one of these teams are added to the group, and people who
+    /// leave it are removed.
     #[command(
         after_help = "Examples:\n  posthouse room teams Sales\n  posthouse room teams Sales sales 'Field service@b.example'\n  posthouse room teams Sales --none\n\n\
-The relay of a team decides who joins and reads along. The devices of admins make the changes while they are connected."
+A team's relay decides who is in the team, and therefore who joins the group and can read its messages. The admins' devices \
+apply the changes when they are online."
     )]
     #[serde(rename = "room-teams")]
     #[schema(title = "room-teams")]
     Teams {
-        /// The room: its name, its id, or the first 8 digits of that or more.
+        /// The group's name, its id, or at least the first 8 digits of its id.
         room: String,
-        /// All teams to follow, each by name or id. That of a partner ends in @ and its domain.
+        /// All the teams to follow, each by name or id. For a partner organisation's team, append @ and the partner's domain.
         #[arg(value_name = "TEAM")]
         #[serde(default)]
         teams: Vec<String>,
-        /// Follows no team any more. The members stay.
+        /// Stops following all teams. Current members stay in the group.
         #[arg(long, conflicts_with = "teams")]
         #[serde(default)]
         none: bool,
     },
-    /// Lists a group in the directory, where colleagues find it and join.
+    /// Lists a group in the directory, so that colleagues can find and join it.
     #[command(
         after_help = "Examples:\n  posthouse room publish Choir\n  posthouse room publish Choir --approve\n  posthouse room publish Choir --off\n\n\
-Your relay learns the name and the description, and gets an invite link, which its operator can use too. Your devices let people in."
+Your relay learns the group's name and description, and gets an invite link, which your relay's administrator can also use. \
+Your devices add the people who join."
     )]
     #[serde(rename = "room-publish")]
     #[schema(title = "room-teams")]
     Publish {
-        /// The room: its name, its id, or the first 8 digits of that or more.
+        /// The group's name, its id, or at least the first 8 digits of its id.
         room: String,
-        /// You decide on each person who wants to join.
+        /// Requires your approval for each person who wants to join.
         #[arg(long)]
         #[serde(default)]
         approve: bool,
-        /// Takes the group out of the directory.
+        /// Removes the group from the directory.
         #[arg(long, conflicts_with = "approve")]
         #[serde(default)]
         off: bool,
     },
-    /// Continues a group at your relay, as the same chat. Its former hub is not needed.
+    /// Moves a group to your relay, which becomes its hub (the relay that orders the group's changes). The old hub is not needed.
     #[command(after_help = "Examples:\n  posthouse room move Garden\n\n\
-Members, roles and rules stay. A plain member can move a group only while its hub does not answer. If all owners are gone, you \
-become the owner.")]
+The group remains the same chat, with the same members, roles and permissions. An ordinary member can move a group only \
+while its hub is not responding. If all owners are gone, you become the owner.")]
     #[serde(rename = "room-move")]
     #[schema(title = "room-hub")]
     Move {
-        /// The room: its name, its id, or the first 8 digits of that or more.
+        /// The group's name, its id, or at least the first 8 digits of its id.
         room: String,
     },
-    /// Accepts an offer to continue a group at another relay. Without an offer, agrees that removed people are back.
+    /// Accepts an offer to move a group to another relay. If there is no offer, confirms that removed members whom a move brought
+    /// back may stay.
     #[command(
         after_help = "Examples:\n  posthouse room follow Garden\n  posthouse room follow Garden --by bob@b.example\n  posthouse room follow Garden --decline"
     )]
     #[serde(rename = "room-follow")]
     #[schema(title = "room-hub")]
     Follow {
-        /// The room: its name, its id, or the first 8 digits of that or more.
+        /// The group's name, its id, or at least the first 8 digits of its id.
         room: String,
-        /// Whose offer, if there are several or you have declined it: an alias, or the first 16 digits of an account id or more.
+        /// Whose offer to accept, if there are several or you declined it earlier: an address, or at least the first 16 digits of
+        /// an account id.
         #[arg(long, value_name = "PERSON")]
         by: Option<String>,
-        /// Declines all offers. If the others follow, you no longer see their messages.
+        /// Declines all offers. If the other members accept, you will no longer see their messages.
         #[arg(long, conflicts_with = "by")]
         #[serde(default)]
         decline: bool,
-        /// Only agrees that removed people are back, and never accepts an offer.
+        /// Only confirms that removed members whom a move brought back may stay. Never accepts an offer.
         #[arg(long, conflicts_with_all = ["by", "decline"])]
         #[serde(default)]
         agree: bool,
     },
-    /// Sets who lets a member back in who has moved to another relay.
+    /// Sets who can readmit a member who has moved to another relay.
     #[command(
         after_help = "Examples:\n  posthouse room readmit Garden admin\n  posthouse room readmit Garden anyone\n\n\
-With `anyone`, any member's device does it by itself. With `admin`, an admin runs `room add` with the new address."
+With `anyone`, any member's device readmits them automatically. With `admin`, an admin must run `room add` with their new \
+address."
     )]
     #[serde(rename = "room-readmit")]
     #[schema(title = "room-hub")]
     Readmit {
-        /// The room: its name, its id, or the first 8 digits of that or more.
+        /// The group's name, its id, or at least the first 8 digits of its id.
         room: String,
-        /// Whether it takes an admin.
+        /// Whether only an admin can readmit them.
         #[arg(value_name = "anyone|admin", value_parser = readmitter, action = ArgAction::Set)]
         admin: bool,
     },
@@ -376,7 +382,7 @@ impl GroupCommand {
             }
             Self::Leave { room } => return leave(session, &room, options, output).await,
             Self::Teams { teams, none: true, .. } if !teams.is_empty() => {
-                return Err(Failure::usage("usage", "name teams or `none`, not both"));
+                return Err(Failure::usage("usage", "specify either teams or `none`, not both"));
             }
             Self::Teams { room, teams, none } => {
                 let teams = (none || !teams.is_empty()).then_some(teams);
@@ -455,7 +461,8 @@ async fn create(
         .any(|room| room.room != created.room && resolve::is_called(&resolve::label(room), &new.name))
     {
         let message = format!(
-            "you have another chat called {}: commands will ask which one is meant. `posthouse room rename` changes a name",
+            "you already have another chat called {}, so commands will ask which one you mean. To rename a group, use \
+             `posthouse room rename`",
             new.name
         );
         output.warn("same-name", message).await?;
@@ -526,7 +533,7 @@ async fn leave(
     output: &OutputSender,
 ) -> Result<(), Failure> {
     let room = resolve::room(session, room, options, output).await?;
-    let question = format!("Leave {}, with {} people?", resolve::label(&room), room.members);
+    let question = format!("Leave {}, which has {} members?", resolve::label(&room), room.members);
     options.confirm(output, question).await?;
     let room = room.room;
     if let Err(error) = session.client().leave(&room).await {
@@ -579,9 +586,9 @@ async fn decide_move(
         Decision::Move => {
             let (name, own) = (resolve::label(&found), client.whoami().await?.domain);
             let roles = if takes_over {
-                "Its owners are gone: you become the only owner, and they lose the role for good"
+                "Its owners are gone, so you will become the only owner and they will permanently lose that role"
             } else {
-                "Members, roles and rules stay"
+                "Members, roles and permissions stay the same"
             };
             options.confirm(output, format!("Move {name} from {} to {own}? {roles}.", found.hub)).await?;
             Box::pin(client.move_room(&room)).await?;
@@ -594,7 +601,7 @@ async fn decide_move(
         Decision::Agree => {
             return Err(Failure::usage(
                 "usage",
-                "first answer the offer to move this group: see `room show`",
+                "first accept or decline the offer to move this group: see `room show`",
             ));
         }
         Decision::Decline => client.decline_room_move(&room).await?,
@@ -630,7 +637,7 @@ async fn set_profile(
 
 fn check_room_name(name: &str) -> Result<(), Failure> {
     if name.trim().is_empty() {
-        return Err(Failure::usage("empty-name", "a room needs a name by which people find it: write one"));
+        return Err(Failure::usage("empty-name", "the group name cannot be empty: enter a name"));
     }
     resolve::check_name(name)
 }
@@ -699,7 +706,7 @@ async fn check_promotion(client: &Client, room: &RoomId, change: &RoomChange) ->
     match members.iter().find(|listed| is_meant(&listed.alias, &listed.account)) {
         Some(listed) if *role != Role::Member && listed.role > *role => {
             let message = format!(
-                "{member} is {} of the room, which is more: `room demote` takes that away",
+                "{member} already has a higher role in this group ({}): use `room demote` to remove it",
                 listed.role
             );
             Err(Failure::usage("has-more", message))

@@ -31,7 +31,7 @@ pub(crate) struct Person(String);
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "kebab-case")]
 pub enum RoleName {
-    /// Every member.
+    /// An ordinary member.
     Member,
     /// Manages members.
     Admin,
@@ -53,10 +53,10 @@ impl From<RoleName> for Role {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, ValueEnum, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "kebab-case")]
 pub enum SuiteName {
-    /// Resists quantum computers.
+    /// Protects against attacks by quantum computers.
     #[default]
     PostQuantum,
-    /// Admits more devices.
+    /// Allows more devices in the group.
     Classic,
 }
 
@@ -90,9 +90,9 @@ pub enum Forever {
 /// What to do with the other devices of an account that is recovered or moved.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
 pub enum OtherDevices {
-    /// They stay in the account.
+    /// Keep the other devices in the account.
     Keep,
-    /// They are lost or stolen: all of them are revoked.
+    /// Revoke all other devices, because they are lost or stolen.
     Revoke,
 }
 
@@ -100,28 +100,28 @@ pub enum OtherDevices {
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, ValueEnum, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum ExportFormat {
-    /// One JSON object a line, for programs and for `import`.
+    /// One JSON object per line, for programs and for `import`.
     #[default]
     Json,
-    /// One page for people.
+    /// A single HTML page, for reading.
     Html,
 }
 
 /// How pictures are shown.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, ValueEnum)]
 pub enum PictureChoice {
-    /// In the best form that the terminal is known to show.
+    /// The best format that the terminal is known to support.
     #[default]
     Auto,
-    /// By the kitty graphics protocol.
+    /// The kitty graphics protocol.
     Kitty,
-    /// As inline images of iTerm2.
+    /// iTerm2 inline images.
     Iterm,
-    /// As sixels.
+    /// Sixel graphics.
     Sixel,
-    /// As half blocks.
+    /// Half-block characters.
     Blocks,
-    /// Not at all.
+    /// No pictures.
     None,
 }
 
@@ -130,12 +130,12 @@ impl FromStr for PictureChoice {
 
     fn from_str(text: &str) -> Result<Self, Self::Err> {
         <Self as ValueEnum>::from_str(text, true).map_err(|_| {
-            "pictures are shown as `auto`, `kitty`, `iterm`, `sixel`, `blocks` or `none`".to_owned()
+            "the picture format must be `auto`, `kitty`, `iterm`, `sixel`, `blocks` or `none`".to_owned()
         })
     }
 }
 
-/// The 24 words of a recovery code.
+/// A recovery phrase (24 words).
 #[derive(Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(transparent)]
 pub struct RecoveryWords(pub String);
@@ -157,12 +157,12 @@ pub fn message_number(text: &str) -> Result<u64, String> {
     let number = text.strip_prefix('#').unwrap_or(text);
     number
         .parse()
-        .map_err(|_| "write the number that `history` shows beside the message, such as 120".to_owned())
+        .map_err(|_| "use the number that `history` shows beside the message, such as 120".to_owned())
 }
 
 /// Parses the number of an answer of a poll.
 pub(super) fn answer_number(text: &str) -> Result<u64, String> {
-    text.parse().map_err(|_| "write the number that `history` shows before the answer, such as 2".to_owned())
+    text.parse().map_err(|_| "use the number that `history` shows before the answer, such as 2".to_owned())
 }
 
 /// Parses `on` or `off`.
@@ -170,7 +170,7 @@ pub(super) fn switch(text: &str) -> Result<bool, String> {
     match text {
         "on" => Ok(true),
         "off" => Ok(false),
-        _ => Err("write on or off".to_owned()),
+        _ => Err("use on or off".to_owned()),
     }
 }
 
@@ -179,7 +179,7 @@ pub(super) fn readmitter(text: &str) -> Result<bool, String> {
     match text {
         "admin" => Ok(true),
         "anyone" => Ok(false),
-        _ => Err("write anyone or admin".to_owned()),
+        _ => Err("use anyone or admin".to_owned()),
     }
 }
 
@@ -188,7 +188,7 @@ pub(super) fn moment(text: &str) -> Result<Millis, String> {
     let read = if text.ends_with('Z') { Moment::millis } else { Moment::millis_here };
     Moment::parse(text)
         .map(read)
-        .ok_or_else(|| "write a day as 2026-11-20, or a time as 2026-11-20T11:35".to_owned())
+        .ok_or_else(|| "use a date such as 2026-11-20, or a time such as 2026-11-20T11:35".to_owned())
 }
 
 /// Parses a retention.
@@ -196,14 +196,14 @@ pub(super) fn retention(text: &str) -> Result<Retention, String> {
     match text.parse() {
         _ if text == "off" => Ok(Retention::Forever(Forever::Off)),
         Ok(days) if (1..=MAX_RETENTION).contains(&days) => Ok(Retention::Days(days)),
-        _ => Err(format!("write a number of days from 1 to {MAX_RETENTION}, or off")),
+        _ => Err(format!("use a number of days from 1 to {MAX_RETENTION}, or off")),
     }
 }
 
 /// Returns an absolute path: the process that owns the vault may run in another folder.
 pub(crate) fn absolute(file: &Path) -> Result<PathBuf, Failure> {
     std::path::absolute(file).map_err(|error| {
-        let message = format!("cannot tell where {} is: {error}", file.display());
+        let message = format!("cannot resolve the path {}: {error}", file.display());
         Failure::new(Exit::Other, "file-failed", message)
     })
 }
@@ -214,17 +214,17 @@ pub(crate) fn absolute(file: &Path) -> Result<PathBuf, Failure> {
 /// The file cannot be read, or is not an image.
 pub(super) fn read_picture(path: &Path) -> Result<Base64, Failure> {
     let refuse = |why: String| {
-        let message = format!("cannot take {} as a picture: {why}", path.display());
+        let message = format!("cannot use {} as a picture: {why}", path.display());
         Failure::usage("bad-picture", message)
     };
     let mut bytes = Vec::new();
     let file = File::open(path).map_err(|error| refuse(error.to_string()))?;
     file.take(MAX_PICTURE_FILE + 1).read_to_end(&mut bytes).map_err(|error| refuse(error.to_string()))?;
     if bytes.len() as u64 > MAX_PICTURE_FILE {
-        return Err(refuse(format!("it has more than {} MiB", MAX_PICTURE_FILE / (1024 * 1024))));
+        return Err(refuse(format!("it is larger than {} MiB", MAX_PICTURE_FILE / (1024 * 1024))));
     }
     if !is_image(&bytes) {
-        return Err(refuse("it is no PNG, JPEG, GIF or WebP file".to_owned()));
+        return Err(refuse("it is not a PNG, JPEG, GIF or WebP file".to_owned()));
     }
     profile_picture(bytes).map(Base64).map_err(|error| refuse(error.to_string()))
 }

@@ -14,7 +14,7 @@ use crate::session::vault_session::VaultSession;
 
 /// End of the help of `wake`.
 pub(super) const EXAMPLES: &str = "Examples:\n  posthouse wake set https://ntfy.sh/upN5x1a --every 15 --quiet 22:00-07:00\n  posthouse wake test\n\n\
-The relay tells the push service only that something waits: nothing about who has written, where or what.";
+The relay tells the push service only that something is waiting. It does not reveal the sender, the chat or the content.";
 
 /// Minutes of a day and of a week.
 const DAY: u32 = 24 * 60;
@@ -24,16 +24,16 @@ const WEEK: u32 = 7 * DAY;
 #[derive(Debug, Clone, PartialEq, Eq, Subcommand, Serialize, Deserialize, ToSchema)]
 #[serde(tag = "command")]
 pub enum WakeCommand {
-    /// Shows how this device is woken.
+    /// Shows this device's wake-up settings.
     #[command(after_help = "Examples:\n  posthouse wake show")]
     #[serde(rename = "wake-show")]
     #[schema(title = "wake")]
     Show,
-    /// Sets the address at which a push service wakes this device: that of UnifiedPush or Web Push.
+    /// Sets the UnifiedPush or Web Push URL through which the relay wakes this device.
     #[command(
         after_help = "Examples:\n  posthouse wake set https://ntfy.sh/upN5x1a\n  posthouse wake set https://ntfy.sh/upN5x1a --every 60 --quiet 22:00-07:00 --not-for-muted\n\n\
-One wake-up is sent, and the next one after this device was connected, or after 10 minutes, 1 hour, 6 hours and then each day while \
-something waits."
+The relay sends one wake-up, and sends the next only after this device has connected. If the device stays offline while \
+something is waiting, the relay repeats the wake-up after 10 minutes, 1 hour, 6 hours, and then daily."
     )]
     #[serde(rename = "wake-set")]
     #[schema(title = "wake")]
@@ -41,33 +41,33 @@ something waits."
         /// The URL that the push service gave to this device.
         #[arg(value_name = "URL")]
         endpoint: String,
-        /// The public key for Web Push, if the app behind the URL has one: `p256dh`, as base64url.
+        /// The Web Push public key (`p256dh`) in base64url, if the receiving app has one.
         #[arg(long, requires = "secret")]
         #[serde(default)]
         key: Option<String>,
-        /// The secret for Web Push: `auth`, as base64url.
+        /// The Web Push secret (`auth`) in base64url.
         #[arg(long, requires = "key", allow_hyphen_values = true)]
         #[serde(default)]
         secret: Option<String>,
-        /// Minutes between two wake-ups: 0 (at once), 5, 15 or 60.
+        /// The minimum number of minutes between wake-ups: 0 (no delay), 5, 15 or 60.
         #[arg(long, value_name = "MINUTES", default_value_t = 0)]
         #[serde(default)]
         every: u32,
-        /// A time of each day without wake-ups, such as 22:00-07:00; the option may be repeated.
+        /// A daily period without wake-ups, such as 22:00-07:00. Repeat the option for several periods.
         #[arg(long, value_name = "FROM-TO")]
         #[serde(default)]
         quiet: Vec<String>,
-        /// Rooms that are muted now never wake this device. The relay learns which these are.
+        /// Sends no wake-ups for the chats that are currently muted. The relay learns which chats these are.
         #[arg(long)]
         #[serde(default)]
         not_for_muted: bool,
     },
-    /// Stops waking this device.
+    /// Turns off wake-ups for this device.
     #[command(after_help = "Examples:\n  posthouse wake off")]
     #[serde(rename = "wake-off")]
     #[schema(title = "wake")]
     Off,
-    /// Wakes this device now, and names the hop that fails.
+    /// Sends a test wake-up to this device, and reports which step fails, if any.
     #[command(after_help = "Examples:\n  posthouse wake test")]
     #[serde(rename = "wake-test")]
     #[schema(title = "wake-test")]
@@ -120,8 +120,12 @@ fn line(found: WakeResponse) -> WakeLine {
 
 fn decoded(text: Option<String>) -> Result<Option<Base64>, Failure> {
     let read = |text: String| Base64::try_from(text.trim().trim_end_matches('=').to_owned());
-    let wrong =
-        |_| Failure::usage("usage", "the keys of a push service are written in base64url: copy them whole");
+    let wrong = |_| {
+        Failure::usage(
+            "usage",
+            "the push service's keys must be in base64url: check that you copied them completely",
+        )
+    };
     text.map(read).transpose().map_err(wrong)
 }
 
@@ -142,7 +146,7 @@ fn quiet_times(text: &str, offset: u32) -> Result<Vec<QuietTime>, Failure> {
     };
     let times = text.split_once(['-', '–']).and_then(|(from, to)| Some((minute(from)?, minute(to)?)));
     let (from, to) = times.filter(|(from, to)| from != to).ok_or_else(|| {
-        Failure::usage("bad-time", format!("`{text}` is no time of the day: write it as 22:00-07:00"))
+        Failure::usage("bad-time", format!("`{text}` is not a valid time range: use the form 22:00-07:00"))
     })?;
     let length = (to + DAY - from) % DAY;
     let day = |day: u32| {

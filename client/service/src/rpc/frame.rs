@@ -64,7 +64,8 @@ impl Input {
         let value: &RawValue = match serde_json::from_slice(line) {
             Ok(value) => value,
             Err(error) => {
-                let message = format!("the line is not JSON: {error}; write one request or one batch a line");
+                let message =
+                    format!("the line is not valid JSON: {error}; send one request or one batch per line");
                 return without_id(Fault::usage(PARSE_ERROR, "parse-error", message));
             }
         };
@@ -73,10 +74,12 @@ impl Input {
         }
         match serde_json::from_str::<Vec<&RawValue>>(value.get()) {
             Ok(calls) if calls.is_empty() => {
-                without_id(Fault::invalid("empty-batch", "a batch holds at least one request"))
+                without_id(Fault::invalid("empty-batch", "a batch must contain at least one request"))
             }
             Ok(calls) if calls.len() > MAX_BATCH => {
-                let message = format!("a batch holds at most {MAX_BATCH} requests: send it in parts");
+                let message = format!(
+                    "a batch can contain at most {MAX_BATCH} requests: split it into smaller batches"
+                );
                 without_id(Fault::invalid("batch-too-large", message))
             }
             Ok(calls) => Self::Batch(calls.into_iter().map(|value| call(value.get())).collect()),
@@ -89,7 +92,7 @@ fn call(text: &str) -> Result<Call, Invalid> {
     // A struct would be read from an array, too: its members in their order.
     let is_object = text.starts_with('{');
     let why = match serde_json::from_str::<Call>(text) {
-        _ if !is_object => "a request is an object".to_owned(),
+        _ if !is_object => "a request must be an object".to_owned(),
         Ok(call) if call.jsonrpc == "2.0" => return Ok(call),
         Ok(call) => format!("`jsonrpc` is \"{}\"", call.jsonrpc),
         Err(error) => error.to_string(),
@@ -97,7 +100,7 @@ fn call(text: &str) -> Result<Call, Invalid> {
     let id =
         serde_json::from_str::<RequestId>(text).ok().filter(|_| is_object).and_then(|request| request.id);
     let message = format!(
-        "this is no request: {why}; write {{\"jsonrpc\":\"2.0\",\"id\":1,\"method\":\"whoami\",\"params\":{{}}}}"
+        "invalid request: {why}; a request looks like {{\"jsonrpc\":\"2.0\",\"id\":1,\"method\":\"whoami\",\"params\":{{}}}}"
     );
     Err(Invalid { id, fault: Box::new(Fault::invalid("invalid-request", message)) })
 }
@@ -138,7 +141,8 @@ impl Fault {
     }
 
     pub(crate) fn unknown_method(name: &str) -> Self {
-        let message = format!("there is no method `{name}`: `rpc.methods` lists those that there are");
+        let message =
+            format!("there is no method `{name}`: call `rpc.methods` to list the available methods");
         Self::usage(METHOD_NOT_FOUND, "unknown-method", message)
     }
 

@@ -152,7 +152,7 @@ static ALL: LazyLock<Vec<Method>> = LazyLock::new(|| {
         result: ResultShape::Own { fields: fields.iter().map(ToString::to_string).collect() },
     };
     let mut methods = vec![
-        own(VERSION, "Returns the version of the protocol and of the program.", &["protocol", "program"]),
+        own(VERSION, "Returns the protocol version and the program version.", &["protocol", "program"]),
         own(METHODS, "Lists methods and events.", &["methods", "events"]),
     ];
     methods.extend(setup::methods().iter().map(Method::from));
@@ -208,7 +208,7 @@ impl Method {
             name: "timeout_ms".to_owned(),
             kind: Kind::Number,
             required: false,
-            description: "How long to try to reach the relay, milliseconds.".to_owned(),
+            description: "How long to keep trying to reach the relay, in milliseconds.".to_owned(),
         });
         let description = schema["description"].as_str().unwrap_or_default().to_owned();
         Some(Self { name, description, params, result })
@@ -230,7 +230,7 @@ impl Method {
             };
             if !param.kind.accepts(value) {
                 let (kind, is) = (param.kind.describe(), &param.description);
-                return Err(format!("`{name}` of `{}` is {kind}. {is}", self.name));
+                return Err(format!("`{name}` of `{}` must be {kind}. {is}", self.name));
             }
         }
         match self.params.iter().find(|param| param.required && !given.contains_key(&param.name)) {
@@ -248,7 +248,11 @@ impl Method {
             .iter()
             .map(|param| format!("`{}`{}", param.name, if param.required { " (required)" } else { "" }))
             .collect();
-        if names.is_empty() { "it takes none".to_owned() } else { format!("it takes {}", names.join(", ")) }
+        if names.is_empty() {
+            "it takes no parameters".to_owned()
+        } else {
+            format!("it takes {}", names.join(", "))
+        }
     }
 }
 
@@ -351,16 +355,16 @@ impl Kind {
     /// Returns the type in words, with an example.
     pub fn describe(self) -> &'static str {
         match self {
-            Self::Alias => "an alias, such as \"bob@b.example\"",
-            Self::Aliases => "a list of aliases, such as [\"bob@b.example\"]",
-            Self::Person => "an alias, such as \"bob@b.example\", or an account's id",
-            Self::Persons => "a list of aliases, such as [\"bob@b.example\"], or of accounts' ids",
+            Self::Alias => "an address, such as \"bob@b.example\"",
+            Self::Aliases => "a list of addresses, such as [\"bob@b.example\"]",
+            Self::Person => "an address, such as \"bob@b.example\", or an account id",
+            Self::Persons => "a list of addresses, such as [\"bob@b.example\"], or account ids",
             Self::Role => "\"member\", \"admin\" or \"owner\"",
             Self::Keep => "a number of days, or \"off\"",
             Self::Suite => "\"post-quantum\" or \"classic\"",
             Self::Bytes => "bytes as base64url without padding",
-            Self::Text => "a text, in quotation marks",
-            Self::Texts => "a list of texts, at least one and none of them empty",
+            Self::Text => "a string",
+            Self::Texts => "a list of at least one string, none of them empty",
             Self::Number => "a whole number, 0 or more",
             Self::Numbers => "a list of whole numbers",
             Self::Flag => "true or false",

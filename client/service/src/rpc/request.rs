@@ -26,7 +26,11 @@ pub(crate) fn parameters(method: &Method, params: Option<Value>) -> Result<Map<S
         None | Some(Value::Null) => Map::new(),
         Some(Value::Object(given)) => given,
         Some(_) => {
-            let message = format!("parameters are an object, by name: `{}`: {}", method.name, method.usage());
+            let message = format!(
+                "the parameters of `{}` must be an object, with each parameter given by name: {}",
+                method.name,
+                method.usage()
+            );
             return Err(Fault::bad_params(message));
         }
     };
@@ -53,9 +57,7 @@ pub(crate) fn method_call(
     given.insert("command".to_owned(), method.name.replace('_', "-").into());
     match serde_json::from_value(Value::Object(given)) {
         Ok(request) => Ok(MethodCall { request: TimedRequest { contact_links, ..request }, limit }),
-        Err(error) => {
-            Err(Fault::bad_params(format!("the parameters of `{}` do not fit: {error}", method.name)))
-        }
+        Err(error) => Err(Fault::bad_params(format!("invalid parameters for `{}`: {error}", method.name))),
     }
 }
 
@@ -81,7 +83,7 @@ fn take_links(method: &Method, params: &mut Value) -> Vec<String> {
 /// Checks `timeout_ms` and `limit`, and inserts the default limit.
 fn check_limits(method: &Method, given: &mut Map<String, Value>) -> Result<usize, Fault> {
     let out_of = |name: &str, least: u64, most: u64| {
-        let message = format!("`{name}` of `{}` is a number from {least} to {most}", method.name);
+        let message = format!("`{name}` of `{}` must be a number from {least} to {most}", method.name);
         Fault::bad_params(message)
     };
     let longest = MAX_TIMEOUT * 1000;
@@ -165,7 +167,7 @@ mod tests {
             ("history", json!({ "with": "a@b.example", "limit": 1001 }), "from 1 to 1000"),
             ("accept", json!({ "alias": "nobody" }), "bob@b.example"),
             ("rooms", json!({ "timeout_ms": 0 }), "from 1 to 3600000"),
-            ("room_ban", json!({ "room": "Garden", "member": "bob" }), "an account's id"),
+            ("room_ban", json!({ "room": "Garden", "member": "bob" }), "an account id"),
             ("room_policy", json!({ "room": "Garden", "write": "king" }), "\"owner\""),
             ("room_create", json!({ "name": "Garden", "suite": "rot13" }), "\"classic\""),
             ("retention", json!({ "with": "Garden", "keep": "soon" }), "a number of days"),

@@ -108,8 +108,9 @@ impl Server {
             match next {
                 Next::Line(line) => self.take(&line).await?,
                 Next::TooLong => {
-                    let message =
-                        format!("a line is longer than {MAX_LINE} bytes and was skipped: send less at once");
+                    let message = format!(
+                        "a line was longer than {MAX_LINE} bytes and was skipped: send smaller requests"
+                    );
                     let fault = Fault::invalid("line-too-long", message);
                     self.lines.send(&Answer::new(None, Err(fault))).await?;
                 }
@@ -249,6 +250,6 @@ fn refusal(invalid: Invalid) -> Answer {
 }
 
 fn stopped() -> Failure {
-    let message = "`rpc` ended before this was done; the next command sends what is queued";
+    let message = "`rpc` exited before this request finished; the next command will send any queued messages";
     Failure::new(Exit::Interrupted, "interrupted", message)
 }

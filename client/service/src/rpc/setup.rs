@@ -56,49 +56,58 @@ where
 
 static METHODS: LazyLock<Vec<SetupMethod>> = LazyLock::new(|| {
     vec![
-        step("setup.status", status, "Returns how far the profile is on its way to an open vault."),
-        step("setup.invited", invited, "Returns the alias for which an invitation was made."),
+        step("setup.status", status, "Returns the profile's setup phase."),
+        step("setup.invited", invited, "Returns the address that an invitation was issued for."),
         step("setup.register", register, "Creates an account and its vault. The phase is then `words`."),
-        step("setup.rules", rules, "Returns what the relay wants before it registers the account."),
-        step("setup.send_code", send_code, "Lets the relay send a one-time code."),
-        step("setup.enter_code", enter_code, "Enters the one-time code that has arrived."),
-        step("setup.sign_in", sign_in, "Begins a sign-in at the relay's organisation."),
-        step("setup.signed_in", signed_in, "Returns whether the person has signed in."),
-        step("setup.words", words, "Returns the 24 words of the new account."),
-        step("setup.words_noted", words_noted, "Erases the 24 words from the vault, and opens it."),
+        step("setup.rules", rules, "Returns what the relay requires before it registers the account."),
+        step("setup.send_code", send_code, "Asks the relay to send a one-time code."),
+        step("setup.enter_code", enter_code, "Submits the one-time code that the user received."),
+        step("setup.sign_in", sign_in, "Starts a sign-in at the relay's organisation."),
+        step("setup.signed_in", signed_in, "Returns whether the user has signed in."),
+        step("setup.words", words, "Returns the new account's recovery phrase."),
+        step(
+            "setup.words_noted",
+            words_noted,
+            "Erases the recovery phrase from the vault, and opens the vault.",
+        ),
         step(
             "setup.show_words_again",
             show_words_again,
-            "Closes the vault and returns to the phase `words`, if the words were never noted.",
+            "Closes the vault and returns to the phase `words`, if the user never confirmed saving the recovery phrase.",
         ),
         step(
             "setup.link",
             link,
-            "Begins to link this device to an account. Returns the code for a device of that account.",
+            "Starts linking this device to an account. Returns the code to enter on one of the account's existing devices.",
         ),
         step(
             "setup.link_number",
             link_number,
-            "Waits for the other device. Returns the number that both show.",
+            "Waits for the other device. Returns the confirmation number that both devices show.",
         ),
         step(
             "setup.link_finish",
             link_finish,
-            "Ends the linking. If the numbers are the same, this device joins the account and opens its vault.",
+            "Finishes linking. If the numbers match, this device joins the account and opens its vault.",
         ),
-        step("setup.link_cancel", link_cancel, "Gives up a linking in progress."),
-        step("setup.recover", recover, "Recovers an account with its 24 words, and opens its vault."),
+        step("setup.link_cancel", link_cancel, "Cancels the linking that is in progress."),
+        step("setup.recover", recover, "Recovers an account with its recovery phrase, and opens its vault."),
         step(
             "setup.move",
             move_account,
-            "Calls `account_move`, also on a vault that is closed because it was restored, revoked or deleted, and opens it.",
+            "Calls `account_move` and opens the vault. Also works if the vault is closed because it was restored from a \
+             backup, its device was revoked, or its account was deleted.",
         ),
-        step("setup.follow", follow, "Calls `account_follow`, also on a closed vault, and opens it."),
+        step(
+            "setup.follow",
+            follow,
+            "Calls `account_follow` and opens the vault. Also works if the vault is closed.",
+        ),
         step("setup.unlock", unlock, "Opens the vault."),
         step(
             "setup.lock",
             lock,
-            "Interrupts the running requests, and closes the vault, also in the phase `words`.",
+            "Interrupts running requests and closes the vault. Also works in the phase `words`.",
         ),
     ]
 });
@@ -118,13 +127,13 @@ async fn status(account: Account, _: Empty) -> Result<AccountStatus, Failure> {
 
 #[derive(Deserialize, ToSchema)]
 struct InvitedParams {
-    /// The link of an invitation.
+    /// The invitation link.
     invite: String,
 }
 
 #[derive(Serialize, ToSchema)]
 struct InvitedPerson {
-    /// The only alias that it registers; `null` if its holder chooses one.
+    /// The only address that the invitation can register, or `null` if the invited person may choose one.
     alias: Option<Alias>,
 }
 
@@ -134,13 +143,13 @@ async fn invited(_: Account, params: InvitedParams) -> Result<InvitedPerson, Fai
 
 #[derive(Deserialize, ToSchema)]
 struct RegisterParams {
-    /// The alias, such as alice@a.example. With the link of an invitation, the name is enough.
+    /// The address, such as alice@a.example. With an invitation link, the name alone is enough.
     alias: String,
-    /// The relay's URL, if it is not https:// and the domain of the alias.
+    /// The relay's URL. By default, https:// followed by the domain of the address.
     relay: Option<String>,
-    /// An invite token or the link of an invitation, where the relay asks for one.
+    /// An invitation token or link, if the relay requires one.
     invite: Option<String>,
-    /// The passphrase of the vault. Without it, the key file or the keyring is used.
+    /// The vault's passphrase. If omitted, the key file or the keyring is used.
     #[schema(value_type = Option<String>)]
     passphrase: Option<Zeroizing<String>>,
 }
@@ -153,7 +162,7 @@ async fn register(account: Account, params: RegisterParams) -> Result<Empty, Fai
 
 #[derive(Deserialize, ToSchema)]
 struct UnlockParams {
-    /// The passphrase of the vault. Without it, the key file or the keyring is used.
+    /// The vault's passphrase. If omitted, the key file or the keyring is used.
     #[schema(value_type = Option<String>)]
     passphrase: Option<Zeroizing<String>>,
 }
@@ -166,9 +175,9 @@ async fn rules(account: Account, params: UnlockParams) -> Result<RegistrationRul
 struct SendCodeParams {
     /// An e-mail address, or a phone number with + and the country code.
     address: String,
-    /// An invite token or the link of an invitation, where the relay asks for one.
+    /// An invitation token or link, if the relay requires one.
     invite: Option<String>,
-    /// The passphrase of the vault. Without it, the key file or the keyring is used.
+    /// The vault's passphrase. If omitted, the key file or the keyring is used.
     #[schema(value_type = Option<String>)]
     passphrase: Option<Zeroizing<String>>,
 }
@@ -180,9 +189,9 @@ async fn send_code(account: Account, params: SendCodeParams) -> Result<CodeRespo
 
 #[derive(Deserialize, ToSchema)]
 struct EnterCodeParams {
-    /// The code.
+    /// The one-time code.
     code: String,
-    /// The passphrase of the vault. Without it, the key file or the keyring is used.
+    /// The vault's passphrase. If omitted, the key file or the keyring is used.
     #[schema(value_type = Option<String>)]
     passphrase: Option<Zeroizing<String>>,
 }
@@ -202,7 +211,7 @@ async fn signed_in(account: Account, params: UnlockParams) -> Result<SignInStatu
 
 #[derive(Serialize, ToSchema)]
 struct Words {
-    /// The 24 words, in their order.
+    /// The 24 words of the recovery phrase, in order.
     #[schema(value_type = Vec<String>)]
     words: Zeroizing<Vec<String>>,
 }
@@ -227,11 +236,11 @@ async fn show_words_again(account: Account, _: Empty) -> Result<Empty, Failure> 
 
 #[derive(Deserialize, ToSchema)]
 struct LinkParams {
-    /// The alias of the account.
+    /// The account's address.
     alias: String,
-    /// The relay's URL, if it is not https:// and the domain of the alias.
+    /// The relay's URL. By default, https:// followed by the domain of the address.
     relay: Option<String>,
-    /// The passphrase of the vault. Without it, the key file or the keyring is used.
+    /// The vault's passphrase. If omitted, the key file or the keyring is used.
     #[schema(value_type = Option<String>)]
     passphrase: Option<Zeroizing<String>>,
 }
@@ -242,7 +251,7 @@ async fn link(account: Account, params: LinkParams) -> Result<LinkOffer, Failure
 
 #[derive(Serialize, ToSchema)]
 struct NumberToCompare {
-    /// Six digits, which the other device shows too.
+    /// The six-digit confirmation number, which the other device also shows.
     number: String,
 }
 
@@ -252,7 +261,7 @@ async fn link_number(account: Account, _: Empty) -> Result<NumberToCompare, Fail
 
 #[derive(Deserialize, ToSchema)]
 struct LinkFinishParams {
-    /// Whether both devices show the same number.
+    /// Whether both devices show the same confirmation number.
     yes: bool,
 }
 
@@ -267,35 +276,35 @@ async fn link_cancel(account: Account, _: Empty) -> Result<Empty, Failure> {
 /// The parameters of `setup.recover`.
 #[derive(Deserialize, ToSchema)]
 pub struct RecoverParams {
-    /// The alias of the account.
+    /// The account's address.
     alias: String,
-    /// The 24 words of its recovery code.
+    /// The account's recovery phrase (24 words).
     #[schema(value_type = String)]
     words: Zeroizing<String>,
-    /// A backup, from which the history is restored first.
+    /// A backup from which to restore the history first.
     #[schema(value_type = Option<String>)]
     pub backup: Option<PathBuf>,
-    /// Asks no relay, and only makes the vault from `backup` or `record`. Then call `setup.move`.
+    /// Only creates the vault from `backup` or `record`, without contacting a relay. Call `setup.move` next.
     #[serde(default)]
     to_move: bool,
-    /// With `to_move`: the result of a contact's `contact_export`, in place of a backup.
+    /// With `to_move`: the record that a contact created with `contact_export`, instead of a backup.
     record: Option<Base64>,
-    /// Revokes all other devices, because they are lost or stolen.
+    /// Revokes all other devices. Use this if they are lost or stolen.
     #[serde(default)]
     revoke: bool,
-    /// The relay's URL, if it is not https:// and the domain of the alias.
+    /// The relay's URL. By default, https:// followed by the domain of the address.
     relay: Option<String>,
-    /// The passphrase of the vault. Without it, the key file or the keyring is used.
+    /// The vault's passphrase. If omitted, the key file or the keyring is used.
     #[schema(value_type = Option<String>)]
     passphrase: Option<Zeroizing<String>>,
 }
 
-/// What a backup has not restored.
+/// What could not be restored from a backup.
 #[derive(Debug, Serialize, ToSchema)]
 pub struct RecoveryLosses {
-    /// Number of files that the backup lacks; 0 without a backup.
+    /// The number of attachments that are missing from the backup, or 0 if no backup was used.
     missing_files: u64,
-    /// Whether the backup is damaged among its files.
+    /// Whether some attachments in the backup are damaged.
     damaged: bool,
 }
 
@@ -323,35 +332,36 @@ pub async fn recover(account: Account, params: RecoverParams) -> Result<Recovery
 
 #[derive(Deserialize, ToSchema)]
 struct MoveParams {
-    /// The new alias. With the link of an invitation, the name is enough.
+    /// The new address. With an invitation link, the name alone is enough.
     alias: String,
-    /// The 24 words of the recovery code.
+    /// The recovery phrase (24 words).
     words: RecoveryWords,
-    /// The new relay's URL, if it is not https:// and the domain of the alias.
+    /// The new relay's URL. By default, https:// followed by the domain of the address.
     relay: Option<String>,
-    /// An invite token or the link of an invitation, where the relay asks for one.
+    /// An invitation token or link, if the relay requires one.
     invite: Option<String>,
-    /// Revokes all other devices, because they are lost or stolen. By default, only a vault from a backup does.
+    /// Revokes all other devices. Use this if they are lost or stolen. By default, they are revoked only if this vault was
+    /// restored from a backup.
     revoke: Option<bool>,
-    /// An e-mail address or phone number, where the relay sends a code first.
+    /// An e-mail address or phone number, if the relay requires a one-time code.
     send_code_to: Option<String>,
-    /// The code that has arrived there.
+    /// The one-time code that the relay sent you.
     code: Option<String>,
-    /// Continues a sign-in that has begun.
+    /// Continues a sign-in that an earlier call started.
     #[serde(default)]
     signing_in: bool,
-    /// The passphrase of the vault. Without it, the key file or the keyring is used.
+    /// The vault's passphrase. If omitted, the key file or the keyring is used.
     #[schema(value_type = Option<String>)]
     passphrase: Option<Zeroizing<String>>,
 }
 
-/// How far a move has come.
+/// The outcome of an attempt to move the account.
 #[derive(Serialize, ToSchema)]
 struct MoveOutcome {
-    /// The account at its new relay, unless that wants a proof.
+    /// The account at its new relay, unless that relay first requires a code or a sign-in.
     #[schema(value_type = Option<Object>)]
     moved: Option<Moved>,
-    /// What the new relay wants first.
+    /// The code or sign-in that the new relay requires first.
     #[schema(value_type = Option<Object>)]
     proof: Option<MoveProof>,
 }

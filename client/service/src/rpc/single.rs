@@ -52,7 +52,7 @@ pub async fn serve(
     // Closes the channel, so that the writer ends.
     drop((sender, server));
     let written = writer.await.unwrap_or_else(|_| {
-        Err(Failure::new(Exit::Other, "internal", "the output stopped unexpectedly: start again"))
+        Err(Failure::new(Exit::Other, "internal", "the output stopped unexpectedly: restart the program"))
     });
     written.and(kept).and(served)
 }
