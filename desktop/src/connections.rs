@@ -90,7 +90,7 @@ impl Listener for OwnConnections {
 fn is_own(stream: &TcpStream, peer: SocketAddr) -> bool {
     let is_own = stream.local_addr().ok().and_then(|server| system::is_own_connection(peer, server));
     if is_own == Some(false) {
-        tracing::warn!(%peer, "another user of this machine was refused");
+        tracing::warn!(%peer, "refused a connection from another user of this machine");
     }
     // Usually an unknown end is closed already.
     is_own == Some(true)

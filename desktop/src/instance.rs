@@ -91,7 +91,7 @@ pub(crate) async fn quit(profile: &Profile) -> Result<()> {
     if has_ended()? {
         return Ok(());
     }
-    let place = known_address(profile).context("the program is starting: try again")?;
+    let place = known_address(profile).context("the app is still starting: try again in a moment")?;
     let asked = ask(&place, &Wanted { quit: true, ..Wanted::default() }).await;
     for _ in 0..QUIT_TIMEOUT.div_duration_f32(CHECK_EVERY) as u32 {
         if has_ended()? {
@@ -100,7 +100,7 @@ pub(crate) async fn quit(profile: &Profile) -> Result<()> {
         tokio::time::sleep(CHECK_EVERY).await;
     }
     asked?;
-    bail!("the running program does not end: choose Quit in its menu")
+    bail!("the running app did not exit: choose Quit in its menu")
 }
 
 fn known_address(profile: &Profile) -> Option<InstanceAddress> {
@@ -117,7 +117,7 @@ impl Instance {
         let known = known_address(profile);
         let Some(lock) = lock else {
             let Some(wanted) = wanted else { return Ok(Found::Running { address: None }) };
-            let place = known.context("the program is starting: try again")?;
+            let place = known.context("the app is still starting: try again in a moment")?;
             return Ok(Found::Running { address: ask(&place, wanted).await? });
         };
         let listener = match known.filter(|place| !place.borrowed) {
@@ -154,7 +154,7 @@ async fn ask(place: &InstanceAddress, wanted: &Wanted) -> Result<Option<String>>
         reqwest::Client::builder().no_proxy().timeout(TIMEOUT).resolve(HOST_NAME, address).build()?;
     let url = format!("http://{HOST_NAME}:{}{PATH}", place.port);
     let answer = client.post(url).bearer_auth(&place.secret).json(wanted).send().await;
-    let answer = answer.context("the running program does not answer: end it, and start again")?;
-    let answer = answer.error_for_status().context("the running program opened no window")?;
+    let answer = answer.context("the running app is not responding: quit it and start it again")?;
+    let answer = answer.error_for_status().context("the running app could not open a window")?;
     Ok(answer.json().await?)
 }

@@ -38,7 +38,7 @@ pub(crate) fn set_autostart(profile: &Profile, on: bool) -> Result<()> {
 }
 
 fn launch(profile: &Profile) -> Result<Launch> {
-    let program = std::env::current_exe().context("the program does not know its path")?;
+    let program = std::env::current_exe().context("cannot find the path of the executable")?;
     let folder = std::path::absolute(profile.dir())?;
     let home = folder.parent().context("the profile has no folder")?.display().to_string();
     let command =

@@ -39,43 +39,43 @@ use posthouse_window::{Accounts, Window};
 use program::{Program, Running};
 use system::Tray;
 
-/// Posthouse in a window. If it is running already, another window is opened.
+/// The Posthouse desktop app. If the app is already running, this opens another window.
 #[derive(Debug, Parser)]
 #[command(
     version,
     after_help = "Examples:\n  posthouse-desktop\n  posthouse-desktop --profile work\n  posthouse-desktop --no-window"
 )]
 struct Options {
-    /// An invite link, such as posthouse:join/…
+    /// An invite link to open, such as posthouse:join/…
     link: Option<String>,
-    /// The profile: one account on this machine.
+    /// The profile to use. Each profile holds one account on this machine.
     #[arg(long, env = "POSTHOUSE_PROFILE", default_value = "default", value_name = "NAME")]
     profile: String,
-    /// The folder that holds the profiles [default: your folder for data of programs].
+    /// The folder that contains the profiles [default: your system's application data folder].
     #[arg(long, env = "POSTHOUSE_HOME", value_name = "DIR")]
     home: Option<PathBuf>,
-    /// Opens the vault with this file instead of the keyring or a passphrase.
+    /// Unlocks the vault with this file instead of the keyring or a passphrase.
     #[arg(long, env = "POSTHOUSE_KEY_FILE", value_name = "FILE")]
     key_file: Option<PathBuf>,
-    /// The relay's URL for a new account, if it is not https:// and the domain.
+    /// The relay's URL for a new account [default: https:// followed by the domain of the address].
     #[arg(long, value_name = "URL")]
     relay: Option<String>,
-    /// Opens no window, and prints an address for a browser on this machine. It works once, within 30 seconds.
+    /// Prints a URL to open in a browser on this machine, instead of opening a window. The URL works once, within 30 seconds.
     #[arg(long)]
     no_window: bool,
-    /// Starts without a window: messages are received, and shown as notifications.
+    /// Starts without a window. The app still receives messages and shows notifications.
     #[arg(long, conflicts_with = "no_window")]
     background: bool,
-    /// Ends the running program, and waits for that.
+    /// Quits the running app, and waits until it has exited.
     #[arg(long, group = "task")]
     quit: bool,
-    /// Adds the program to the menu of applications, and lets it open invite links.
+    /// Adds the app to the application menu, and registers it to open invite links.
     #[arg(long, group = "task")]
     install: bool,
-    /// Undoes --install, and the start with the system. Accounts stay.
+    /// Undoes --install and turns off starting at login. Your accounts are kept.
     #[arg(long, group = "task")]
     uninstall: bool,
-    /// Prints a file for the shell, so that Tab completes the options.
+    /// Prints a shell completion script.
     #[arg(long, value_name = "SHELL")]
     completions: Option<Shell>,
     /// Prints the man page.

@@ -59,7 +59,8 @@ async fn guard(
 ) -> Response {
     let (access, path) = (&program.access, request.uri().path());
     if !access.is_own(request.method(), path, request.headers()) {
-        return (StatusCode::FORBIDDEN, "This address is only for the page of Posthouse.").into_response();
+        return (StatusCode::FORBIDDEN, "Only the Posthouse desktop app can use this address.")
+            .into_response();
     }
     let session = match path.strip_prefix("/files/").and_then(|rest| rest.split('/').next()) {
         Some(files) => access.session_of_files(files),

@@ -64,8 +64,9 @@ pub(crate) fn start_file_of(profile: &Profile) -> Option<PathBuf> {
 /// Returns path and address of the file that leads to the page.
 fn start_file(folder: &Path) -> Result<(PathBuf, Url)> {
     let path = std::path::absolute(folder.join(START_FILE))?;
-    let address =
-        Url::from_file_path(&path).ok().with_context(|| format!("{} has no address", path.display()))?;
+    let address = Url::from_file_path(&path)
+        .ok()
+        .with_context(|| format!("cannot convert {} to a URL", path.display()))?;
     Ok((path, address))
 }
 

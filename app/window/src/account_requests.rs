@@ -11,21 +11,21 @@ use crate::summary::AccountSummary;
 
 pub(crate) static METHODS: LazyLock<Vec<TypedMethod<Accounts>>> = LazyLock::new(|| {
     vec![
-        TypedMethod::new("desktop.accounts", list, "Returns the accounts of the window."),
+        TypedMethod::new("desktop.accounts", list, "Returns the accounts that are in the app."),
         TypedMethod::new(
             "desktop.other_profiles",
             other_profiles,
-            "Returns the profiles of this machine that have an account, and are not in the window.",
+            "Returns the profiles on this machine that have an account but have not been added to the app.",
         ),
         TypedMethod::new(
             "desktop.add_account",
             add,
-            "Adds an account to the window, also for the next start.",
+            "Adds an account to the app, and remembers it for the next start.",
         ),
         TypedMethod::new(
             "desktop.remove_account",
             remove,
-            "Closes an account, and takes it out of the window. Its vault stays, unless its first run has never succeeded.",
+            "Closes an account and removes it from the app. Its vault is kept, unless its setup was never completed.",
         ),
         TypedMethod::new("desktop.lock_all", lock_all, "Calls `setup.lock` for each account."),
     ]
@@ -33,7 +33,7 @@ pub(crate) static METHODS: LazyLock<Vec<TypedMethod<Accounts>>> = LazyLock::new(
 
 #[derive(Serialize)]
 struct AccountSummaries {
-    /// In the order in which they were added.
+    /// The accounts, in the order in which they were added.
     accounts: Vec<AccountSummary>,
 }
 
@@ -43,7 +43,7 @@ async fn list(accounts: Accounts, _: Empty) -> Result<AccountSummaries, Failure>
 
 #[derive(Serialize)]
 struct OtherProfiles {
-    /// Their names, in the order of the alphabet.
+    /// The profile names, in alphabetical order.
     profiles: Vec<String>,
 }
 
@@ -53,9 +53,9 @@ async fn other_profiles(accounts: Accounts, _: Empty) -> Result<OtherProfiles, F
 
 #[derive(Deserialize)]
 struct AddAccountParams {
-    /// A profile that has an account. Without it, an empty profile is added, whose phase is `new`.
+    /// A profile that already has an account. If omitted, an empty profile in the phase `new` is added.
     profile: Option<String>,
-    /// For an empty profile: the profile that leaves the window when the new one is open.
+    /// For an empty profile: the profile to remove from the app once the new profile's vault is open.
     replaces: Option<String>,
 }
 
@@ -69,7 +69,7 @@ async fn add(accounts: Accounts, params: AddAccountParams) -> Result<AccountSumm
 
 #[derive(Deserialize)]
 struct RemoveAccountParams {
-    /// The name of its profile.
+    /// The name of the account's profile.
     profile: String,
 }
 

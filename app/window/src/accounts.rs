@@ -167,7 +167,7 @@ impl Accounts {
             let mut running = self.running.lock();
             let Some(at) = running.iter().position(|running| running.app.name == name) else { return Ok(()) };
             if running.len() == 1 {
-                return Err(Failure::usage("last-account", "the only account of a window cannot be removed"));
+                return Err(Failure::usage("last-account", "you cannot remove the only account in the app"));
             }
             running.remove(at).app
         };
@@ -199,7 +199,7 @@ impl Accounts {
             return Ok(known.app.clone());
         }
         if running.len() >= MAX_ACCOUNTS {
-            let message = format!("a window has at most {MAX_ACCOUNTS} accounts: remove one");
+            let message = format!("the app can hold at most {MAX_ACCOUNTS} accounts: remove one first");
             return Err(Failure::usage("too-many-accounts", message));
         }
         let added = self.run(profile, address, replaces);

@@ -26,7 +26,7 @@ const PREPARED: &str = "prepared.posthouse-backup";
 /// Size of the parts in which a backup is sent, bytes.
 const PART: u64 = 256 * 1024;
 
-/// The object `backup` of `posthouse backup verify`.
+/// The `backup` object, as `posthouse backup verify` prints it.
 #[derive(Serialize)]
 #[serde(tag = "type", rename = "backup")]
 pub(crate) struct VerifiedBackup {
@@ -36,7 +36,7 @@ pub(crate) struct VerifiedBackup {
 
 /// Runs `desktop.backup`.
 pub(crate) async fn write(app: App, _: Empty) -> Result<VerifiedBackup, Failure> {
-    let folder = app.window.host.documents().ok_or_else(|| failed("there is no folder for documents"))?;
+    let folder = app.window.host.documents().ok_or_else(|| failed("cannot find your documents folder"))?;
     let file = folder.join(file_name(&app).await?);
     let line = app.service.back_up(&file).await?;
     note(&app, file.display().to_string())?;
@@ -80,7 +80,7 @@ pub(crate) async fn download(app: App) -> Response {
 
 #[derive(Deserialize)]
 pub(crate) struct BackupSavedParams {
-    /// The name under which it was saved.
+    /// The file name under which the backup was saved.
     file: String,
 }
 

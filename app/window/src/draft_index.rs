@@ -51,8 +51,8 @@ async fn restored(app: &App) -> Result<MutexGuard<'_, Option<File>>> {
     if index.is_none() {
         let folder = folder(&app.profile);
         create_private(&folder)?;
-        let lock =
-            private_files::open(&folder.join("drafts.lock")).context("cannot open the lock of the drafts")?;
+        let lock = private_files::open(&folder.join("drafts.lock"))
+            .context("cannot open the lock file for drafts")?;
         if lock.try_lock().is_ok() {
             let stored = call(app, json!({ "name": NAME })).await?;
             let list = stored["value"].as_str().unwrap_or("[]");

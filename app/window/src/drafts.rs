@@ -94,7 +94,7 @@ pub(crate) async fn list(app: App, _: Empty) -> Result<DraftFiles, Failure> {
 
 #[derive(Deserialize)]
 pub(crate) struct DraftOptionsParams {
-    /// The key of the chat.
+    /// The chat's `key`.
     chat: String,
     #[serde(flatten)]
     options: FileOptions,
@@ -116,12 +116,12 @@ pub(crate) struct SendFilesParams {
     /// The caption.
     #[serde(default)]
     text: String,
-    /// The message that this one answers.
+    /// The number of the message to reply to.
     reply_to: Option<u64>,
     /// Sends the file as a voice message.
     #[serde(default)]
     voice: bool,
-    /// The key with which the call may be repeated.
+    /// An idempotency key, which makes it safe to repeat the call.
     key: Option<String>,
     #[serde(flatten)]
     options: FileOptions,
@@ -129,8 +129,9 @@ pub(crate) struct SendFilesParams {
 
 /// Returns the result of `send`.
 pub(crate) async fn send_files(app: App, wanted: SendFilesParams) -> Result<Value, Failure> {
-    let gone =
-        || Failure::new(Exit::NotFound, "upload-gone", "a file is not there any more: choose it again");
+    let gone = || {
+        Failure::new(Exit::NotFound, "upload-gone", "an attachment is no longer available: attach it again")
+    };
     // After a new start of the program. If it fails, the files are reported as gone.
     let _ = draft_index::restore(&app).await;
     let Some(uploads) = app.uploads.take(&wanted.uploads) else {

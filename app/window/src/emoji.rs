@@ -11,7 +11,7 @@ use crate::emoji_choices::{ChooseEmojiParams, EmojiChoices};
 pub(crate) struct EmojiParams {
     /// The language of names and keywords, such as `de`.
     language: String,
-    /// Words to search for. Without them, all emoji are returned in the order of Unicode.
+    /// The words to search for. If omitted, all emoji are returned in Unicode order.
     query: Option<String>,
     /// Maximum number of emoji.
     limit: Option<usize>,
@@ -19,7 +19,7 @@ pub(crate) struct EmojiParams {
 
 #[derive(Serialize)]
 pub(crate) struct EmojiList {
-    /// The emoji. The best match is the first.
+    /// The emoji, best match first.
     emoji: Vec<Emoji>,
 }
 

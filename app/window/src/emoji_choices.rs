@@ -8,13 +8,13 @@ const MAX_RECENT: usize = 24;
 /// Number of skin tones.
 const SKIN_TONES: u8 = 5;
 
-/// What the user has chosen in the emoji picker.
+/// The user's choices in the emoji picker.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
 pub(crate) struct EmojiChoices {
-    /// The emoji that were used last, newest first.
+    /// The recently used emoji, newest first.
     recent: Vec<String>,
-    /// From 1, light, to 5, dark; 0: none.
+    /// The skin tone, from 1 (light) to 5 (dark), or 0 for none.
     skin_tone: u8,
 }
 
@@ -22,7 +22,7 @@ pub(crate) struct EmojiChoices {
 pub(crate) struct ChooseEmojiParams {
     /// An emoji that was just used.
     used: Option<String>,
-    /// From 1, light, to 5, dark; 0: none.
+    /// The skin tone, from 1 (light) to 5 (dark), or 0 for none.
     skin_tone: Option<u8>,
 }
 

@@ -11,15 +11,15 @@ use crate::app::App;
 
 #[derive(Deserialize)]
 pub(crate) struct ImportParams {
-    /// The id of the upload. It stays until `desktop.forget_upload`.
+    /// The upload's id. The upload is kept until you call `desktop.forget_upload`.
     upload: String,
-    /// As for `import`.
+    /// See the parameter of the same name of `import`.
     dates: Option<DateOrder>,
-    /// As for `import`.
+    /// See the parameter of the same name of `import`.
     me: Option<String>,
-    /// As for `import`.
+    /// See the parameter of the same name of `import`.
     into: Option<Vec<String>>,
-    /// As for `import`.
+    /// See the parameter of the same name of `import`.
     only: Option<Vec<u64>>,
 }
 
@@ -28,9 +28,9 @@ pub(crate) struct ImportParams {
 pub(crate) struct ImportCounts {
     /// Number of new messages.
     added: u64,
-    /// Number of messages that the vault already had.
+    /// Number of messages that were already in the vault.
     known: u64,
-    /// Number of files that are damaged in the export.
+    /// Number of damaged files in the export.
     damaged_files: u64,
 }
 
@@ -52,7 +52,7 @@ async fn call<R: DeserializeOwned>(
     mut params: Value,
 ) -> Result<R, Failure> {
     let gone =
-        || Failure::new(Exit::NotFound, "upload-gone", "the export is not there any more: choose it again");
+        || Failure::new(Exit::NotFound, "upload-gone", "the export is no longer available: select it again");
     let upload = app.uploads.find(upload).ok_or_else(gone)?;
     params["file"] = upload.label.name.as_str().into();
     serde_json::from_value(

@@ -35,9 +35,9 @@ pub(crate) const FOCUS: &str = "desktop.focus";
 
 #[derive(Default, Deserialize)]
 pub(crate) struct FocusParams {
-    /// Whether a person looks at this window.
+    /// Whether this window has the focus.
     focused: bool,
-    /// The key of the open chat. After a reload, the page gets it back as `show`.
+    /// The `key` of the open chat. After a reload, the page receives it back as `show`.
     #[serde(default)]
     chat: Option<String>,
 }

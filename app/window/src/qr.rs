@@ -14,7 +14,7 @@ use crate::app::App;
 
 #[derive(Deserialize)]
 pub(crate) struct QrParams {
-    /// The content.
+    /// The text to encode.
     text: Zeroizing<String>,
 }
 
@@ -38,13 +38,13 @@ pub(crate) async fn draw(_: App, QrParams { text }: QrParams) -> Result<QrModule
 pub(crate) struct ScanParams {
     /// Number of pixels in a row.
     width: usize,
-    /// The brightness of each pixel as one byte, row by row, as base64url.
+    /// The picture in base64url, row by row, with one brightness byte per pixel.
     pixels: String,
 }
 
 #[derive(Serialize)]
 pub(crate) struct Scanned {
-    /// The content of a code in the picture, if there is one.
+    /// The content of the QR code in the picture, if one was found.
     text: Option<String>,
 }
 

@@ -13,20 +13,23 @@ use crate::page::FOCUS;
 use crate::requests::{ALIASES, METHODS, PREFIX};
 
 const HEAD: &str = "\
-# JSON-RPC of the desktop client
+# JSON-RPC in the desktop app
 
 <!-- Generated from app/window/src/requests.rs by app/window/src/reference.rs. -->
 
-The page of `posthouse-desktop` and of the web app speaks [JSON-RPC](json-rpc.md) with its window, as `posthouse rpc --setup` does. It also has the
-methods below, and two events: `close-window` (a new window takes the place of this one) and `accounts-changed`. An error of these
-methods has the code -32001, and its stable name in `data.code`. An *upload* is a file that the page has sent with `POST /upload`,
-which returns its id. With the header `X-Chat` it belongs to the draft of that chat, and stays if sending fails. `POST /upload/ID` adds
-to it, and `GET /upload/ID` returns it.
+The user interface of the desktop app and the web app is a web page. The page talks to the program behind it with the same
+[JSON-RPC](json-rpc.md) protocol as `posthouse rpc --setup`, extended by the methods below and by two events: `close-window` (a new
+window is replacing this one) and `accounts-changed`. When one of these methods fails, the error has the code -32001, and
+`data.code` holds its stable name.
 
-A socket, its uploads and its files belong to one account. To show another one, the page connects again, and adds `profile` to the
-`session` of its first message.
+An *upload* is a file that the page has sent with `POST /upload`, which returns the upload's id. If the request has the header
+`X-Chat`, the upload belongs to that chat's draft and is kept if sending fails. `POST /upload/ID` appends data to an upload, and
+`GET /upload/ID` returns its content.
 
-`desktop.NAME` is an alias of [`setup.NAME`](json-rpc-methods.md#setupstatus) for these names:
+Each socket, with its uploads and files, belongs to one account. To switch accounts, the page reconnects and sends `profile`
+along with `session` in its first message.
+
+For the following names, `desktop.NAME` is an alias of [`setup.NAME`](json-rpc-methods.md#setupstatus):
 ";
 
 /// Returns all that a page can call or receive, except for the aliases.
@@ -47,7 +50,7 @@ fn api() -> Result<Api> {
     let params = api.read("app/window", "FocusParams")?;
     api.add_method(
         FOCUS,
-        "Says whether this window has the focus, and which chat it shows. It gets no answer.",
+        "Reports whether this window has the focus, and which chat it shows. There is no response.",
         params,
         Type::Null,
     );

@@ -41,17 +41,21 @@ pub(crate) static METHODS: LazyLock<Vec<TypedMethod<App>>> = LazyLock::new(|| {
         TypedMethod::new(
             "desktop.prove",
             prove,
-            "Calls one of the methods `setup.*` for a one-time code or a sign-in.",
+            "Calls one of the `setup.*` methods for a one-time code or a sign-in.",
         ),
         TypedMethod::new(
             "desktop.recover",
             recover,
-            "Calls `setup.recover`. Here `backup` is the id of an upload.",
+            "Calls `setup.recover`, except that `backup` is the id of an upload.",
         ),
         TypedMethod::new("desktop.unlock", unlock, "Calls `setup.unlock` with the passphrase in `text`."),
-        TypedMethod::new("desktop.settings", settings, "Changes the given settings, and returns all."),
-        TypedMethod::new("desktop.install", install, "Adds the program to the menu of the desktop."),
-        TypedMethod::new("desktop.qr", qr::draw, "Returns the QR code of `text`."),
+        TypedMethod::new(
+            "desktop.settings",
+            settings,
+            "Changes the given settings, and returns all settings.",
+        ),
+        TypedMethod::new("desktop.install", install, "Adds the app to the system's application menu."),
+        TypedMethod::new("desktop.qr", qr::draw, "Returns a QR code that encodes `text`."),
         TypedMethod::new("desktop.scan", qr::scan, "Looks for a QR code in a picture."),
         TypedMethod::new(
             "desktop.send_files",
@@ -63,38 +67,39 @@ pub(crate) static METHODS: LazyLock<Vec<TypedMethod<App>>> = LazyLock::new(|| {
         TypedMethod::new(
             "desktop.draft_options",
             drafts::set_options,
-            "Notes how the uploads in the draft of a chat are to be sent.",
+            "Saves the sending options for the uploads in a chat's draft.",
         ),
         TypedMethod::new("desktop.import_preview", imports::preview, "Calls `import_preview` for an upload."),
         TypedMethod::new("desktop.import", imports::import, "Calls `import` for an upload."),
-        TypedMethod::new("desktop.emoji", emoji::list, "Returns all emoji, or searches them."),
-        TypedMethod::new("desktop.choose_emoji", emoji::choose, "Remembers an emoji or a skin tone."),
+        TypedMethod::new("desktop.emoji", emoji::list, "Returns all emoji, or those that match a search."),
+        TypedMethod::new(
+            "desktop.choose_emoji",
+            emoji::choose,
+            "Remembers a recently used emoji or the preferred skin tone.",
+        ),
         TypedMethod::new(
             "desktop.backup",
             backup::write,
-            "Writes a backup into the folder for documents, and checks it.",
+            "Saves a backup in the documents folder, and verifies it.",
         ),
         TypedMethod::new(
             "desktop.prepare_backup",
             backup::prepare,
-            "Writes a backup and checks it. The page fetches it once, at `/files/FILES/backup`. `file` is a name for it.",
+            "Creates and verifies a backup, which the page can download once from `/files/FILES/backup`. `file` is a \
+             suggested file name.",
         ),
         TypedMethod::new(
             "desktop.backup_saved",
             backup::saved,
-            "Notes that the page has saved the prepared backup, and returns the settings.",
+            "Records that the page has saved the prepared backup, and returns the settings.",
         ),
         TypedMethod::new(
             "desktop.learn_words",
             learn_words,
-            "Derives the key for backups from the 24 words in `text`, after `no-backup-key`.",
+            "Derives the backup key from the recovery phrase in `text`. Call it after the error `no-backup-key`.",
         ),
-        TypedMethod::new(
-            "desktop.open_link",
-            open_link,
-            "Opens the link in `text` with the default browser.",
-        ),
-        TypedMethod::new("desktop.quit", quit, "Ends the program."),
+        TypedMethod::new("desktop.open_link", open_link, "Opens the link in `text` in the default browser."),
+        TypedMethod::new("desktop.quit", quit, "Quits the app."),
     ]
 });
 
@@ -117,20 +122,20 @@ pub(crate) async fn run(accounts: &Accounts, app: &App, name: &str, params: Valu
 
 #[derive(Deserialize)]
 struct Text {
-    /// The argument that the description of the method names.
+    /// The method's argument. See the method's description.
     text: Zeroizing<String>,
 }
 
-/// The state of the profile and of the program.
+/// The state of the profile and the app.
 #[derive(Serialize)]
 struct DesktopStatus {
     #[serde(flatten)]
     account: AccountStatus,
-    /// The settings of the window.
+    /// The app's settings.
     settings: SettingValues,
     /// The relay's URL for a new account, from `--relay`.
     relay: Option<String>,
-    /// The version of the program.
+    /// The app's version.
     version: &'static str,
 }
 
@@ -145,18 +150,18 @@ async fn status(app: App, _: Empty) -> Result<DesktopStatus, Failure> {
 
 #[derive(Deserialize)]
 struct ProveParams {
-    /// Which method is called.
+    /// The method to call.
     step: ProofStep,
-    /// The address for the code, or the code.
+    /// For `send`, the e-mail address or phone number. For `enter`, the one-time code.
     #[serde(default)]
     text: String,
-    /// An invite token, where the relay asks for one.
+    /// An invitation token, if the relay requires one.
     invite: Option<String>,
-    /// The passphrase of the vault.
+    /// The vault's passphrase.
     passphrase: Option<Zeroizing<String>>,
 }
 
-/// A step of what the relay wants from a new person.
+/// A step in the verification that a relay requires from a new user.
 #[derive(Deserialize)]
 #[serde(rename_all = "kebab-case")]
 enum ProofStep {
@@ -249,7 +254,7 @@ async fn learn_words(app: App, Text { text }: Text) -> Result<Empty, Failure> {
 
 #[derive(Serialize)]
 struct LinkOpened {
-    /// Whether a program has opened it.
+    /// Whether the link was opened.
     opened: bool,
 }
 

@@ -32,45 +32,45 @@ pub(crate) enum Notifications {
 pub struct SettingValues {
     /// `system`, `light` or `dark`.
     pub(crate) theme: String,
-    /// Size of the text, percent.
+    /// The text size, in percent.
     pub(crate) text_size: u16,
-    /// `en`, `de`, or that of the browser.
+    /// `en`, `de`, or `null` for the browser's language.
     pub(crate) language: Option<String>,
     /// What a notification shows.
     pub(crate) notifications: Notifications,
-    /// Whether the program starts with the desktop.
+    /// Whether the app starts automatically when the user logs in.
     pub autostart: bool,
-    /// Minutes without a look at the window after which the vault is closed; 0: never.
+    /// Locks the vault after no window has had the focus for this many minutes. 0 means never.
     pub(crate) lock_after: u64,
-    /// Speed of voice messages, percent.
+    /// The playback speed of voice messages, in percent.
     pub(crate) voice_speed: u16,
-    /// Texts of notifications and of the tray, in the language of the page.
+    /// The texts for notifications and the tray menu, in the user's language.
     pub texts: Texts,
-    /// The last backup: the file, and when it was written.
+    /// The file and time of the last backup.
     pub(crate) backup: Option<LastBackup>,
-    /// Recent emoji, and the skin tone.
+    /// The recently used emoji and the preferred skin tone.
     pub(crate) emoji: EmojiChoices,
 }
 
-/// Settings to change. The others stay as they are.
+/// The settings to change. Omitted settings stay as they are.
 #[derive(Debug, Deserialize)]
 pub(crate) struct SettingChanges {
     /// `system`, `light` or `dark`.
     theme: Option<String>,
-    /// Size of the text, percent.
+    /// The text size, in percent.
     text_size: Option<u16>,
-    /// `null` selects the language of the browser.
+    /// `en`, `de`, or `null` for the browser's language.
     #[serde(default, deserialize_with = "present")]
     language: Option<Option<String>>,
     /// What a notification shows.
     notifications: Option<Notifications>,
-    /// Whether the program starts with the desktop.
+    /// Whether the app starts automatically when the user logs in.
     pub(crate) autostart: Option<bool>,
-    /// Minutes without a look at the window after which the vault is closed; 0: never.
+    /// Locks the vault after no window has had the focus for this many minutes. 0 means never.
     lock_after: Option<u64>,
-    /// Speed of voice messages, percent.
+    /// The playback speed of voice messages, in percent.
     voice_speed: Option<u16>,
-    /// Texts of notifications and of the tray, in the language of the page.
+    /// The texts for notifications and the tray menu, in the user's language.
     texts: Option<Texts>,
 }
 
@@ -97,21 +97,21 @@ impl SettingChanges {
     }
 }
 
-/// Texts that are shown outside of the page.
+/// Texts that are shown outside the page, in notifications and the tray menu.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
 pub struct Texts {
-    /// Stands in a notification instead of the text of a message.
+    /// Shown in a notification instead of the message text.
     pub(crate) message: String,
-    /// Follows the name of a stranger in a notification.
+    /// Shown after the sender's name in a notification of a message request.
     pub(crate) request: String,
-    /// Follows the name of somebody who asks to join a group.
+    /// Shown after the sender's name in a notification of a join request.
     pub(crate) applicant: String,
-    /// Follows the name of a chat in which a message has failed.
+    /// Shown after the chat's name when a message could not be sent.
     pub(crate) failed: String,
-    /// The item of the tray that opens the window.
+    /// The tray menu item that opens the window.
     pub open: String,
-    /// The item of the tray that ends the program.
+    /// The tray menu item that quits the app.
     pub quit: String,
 }
 
@@ -119,7 +119,7 @@ impl Default for Texts {
     fn default() -> Self {
         Self {
             message: "New message".into(),
-            request: "wants to write to you".into(),
+            request: "wants to message you".into(),
             applicant: "wants to join".into(),
             failed: "A message was not sent".into(),
             open: "Open".into(),
@@ -128,12 +128,12 @@ impl Default for Texts {
     }
 }
 
-/// A backup that was written.
+/// A saved backup.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct LastBackup {
-    /// The path of its file, or only the name if the browser has saved it.
+    /// The path of the backup file, or only its name if the browser saved it.
     pub(crate) file: String,
-    /// Milliseconds since 1970.
+    /// When the backup was created, in milliseconds since 1970.
     pub(crate) written: u64,
 }
 

@@ -20,22 +20,22 @@ const PAUSE_FACTOR: u32 = 20;
 /// Frequent events that change no summary.
 const IGNORED_EVENTS: &[&str] = &["typing", "presence", "transfer", "receipt", "delivery", "catching-up"];
 
-/// An account of the window.
+/// An account in the app.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub(crate) struct AccountSummary {
-    /// The name of its profile.
+    /// The name of the account's profile.
     pub(crate) profile: String,
-    /// `new` until its first run is finished, then `open` or `locked`.
+    /// `new` until the account's setup is complete, then `open` or `locked`.
     pub(crate) phase: Phase,
-    /// Its address, if the vault was ever open in this window.
+    /// The account's address, if its vault has ever been open in this app.
     pub(crate) address: Option<String>,
-    /// The person's name, while the vault is open.
+    /// The user's name, while the vault is open.
     name: Option<String>,
-    /// The small picture as base64url, while the vault is open.
+    /// The profile picture's thumbnail in base64url, while the vault is open.
     picture: Option<String>,
-    /// Number of requests, and of chats that wait for the person.
+    /// Number of message requests, plus the number of chats that need the user's attention.
     pub(crate) unread: usize,
-    /// The profile that leaves the window when this new one is open.
+    /// The profile to remove from the app once this new profile's vault is open.
     pub(crate) replaces: Option<String>,
 }
 

@@ -34,18 +34,18 @@ const PART_SIZE: usize = 256 * 1024;
 pub(crate) struct UploadLabel {
     /// The name of the file.
     pub(crate) name: String,
-    /// Its media type, as the browser knows it.
+    /// The file's media type, as reported by the browser.
     pub(crate) media_type: String,
-    /// The key of the chat to whose draft it belongs.
+    /// The `key` of the chat whose draft the file belongs to.
     pub(crate) chat: Option<String>,
-    /// Whether the page has recorded it.
+    /// Whether the file was recorded in the app.
     pub(crate) is_recording: bool,
 }
 
 /// How the files of a message are sent.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct FileOptions {
-    /// Sends pictures as files, in their full size.
+    /// Sends pictures as files, at full size.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub(crate) as_file: bool,
     /// Sends the files unchanged, with their metadata.
@@ -56,16 +56,16 @@ pub(crate) struct FileOptions {
     pub(crate) once: bool,
 }
 
-/// A file of a page.
+/// A file that the page has uploaded.
 #[derive(Clone, Serialize)]
 pub(crate) struct Upload {
-    /// The id by which methods take it.
+    /// The id by which methods refer to the upload.
     id: String,
     #[serde(flatten)]
     pub(crate) label: UploadLabel,
-    /// Its length, bytes.
+    /// The file's size in bytes.
     size: u64,
-    /// What `desktop.draft_options` has set.
+    /// The options set with `desktop.draft_options`.
     options: FileOptions,
     #[serde(skip)]
     key: SpoolKey,
@@ -105,7 +105,7 @@ impl Uploads {
     pub(crate) async fn store(&self, label: UploadLabel, is_kept: bool, body: Body) -> Result<String> {
         ensure!(
             self.waiting.lock().len() < MAX_WAITING,
-            "too many files wait to be sent: send or remove some"
+            "too many files are waiting to be sent: send or remove some of them"
         );
         let (id, key) = (random_token(), SpoolKey::new(rand::random()));
         // The name is removed unless the file arrives whole.
@@ -171,7 +171,7 @@ impl Uploads {
     /// # Errors
     /// There is no such file, or no space.
     pub(crate) async fn append(&self, id: &str, body: Body) -> Result<()> {
-        let spool = self.find(id).context("the file is not there any more")?.spool;
+        let spool = self.find(id).context("the file is no longer available")?.spool;
         let size = receive(&spool, body).await.context("cannot store the file")?;
         if let Some(upload) = self.waiting.lock().iter_mut().find(|upload| upload.id == id) {
             upload.size = size;
@@ -263,7 +263,7 @@ impl Upload {
     /// # Errors
     /// The file is too large, or cannot be read.
     pub(crate) async fn read(self) -> Result<Vec<u8>> {
-        ensure!(self.label.is_recording || self.size <= MAX_SHOWN, "the file is too large to be shown");
+        ensure!(self.label.is_recording || self.size <= MAX_SHOWN, "the file is too large to preview");
         let mut content = Vec::new();
         let read = move || ContentReader::new(&self).read_to_end(&mut content).map(|_| content);
         Ok(spawn_blocking(read).await??)

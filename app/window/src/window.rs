@@ -42,7 +42,7 @@ pub trait Host: Send + Sync {
     /// # Errors
     /// An entry cannot be written.
     fn install(&self) -> Result<()> {
-        bail!("only the browser can install this app")
+        bail!("this app can only be installed from the browser")
     }
 
     /// Switches the start with the system on or off.
@@ -50,7 +50,7 @@ pub trait Host: Send + Sync {
     /// # Errors
     /// The entry cannot be written or deleted.
     fn set_autostart(&self, _is_on: bool) -> Result<()> {
-        bail!("this app cannot start with the system")
+        bail!("this app cannot start automatically at login")
     }
 
     /// Opens a link with the user's browser. Returns false if the page has to.
@@ -74,7 +74,7 @@ pub struct Notice {
 #[derive(Debug, Clone, Copy, Serialize)]
 #[serde(tag = "type", rename_all = "kebab-case")]
 pub(crate) enum WindowEvent {
-    /// A new window takes the place of this one, which has to close itself.
+    /// A new window is replacing this one, which must close itself.
     CloseWindow,
     /// The result of `desktop.accounts` has changed.
     AccountsChanged,

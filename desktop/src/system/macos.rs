@@ -74,7 +74,7 @@ pub(crate) fn install(launch: &Launch) -> Result<()> {
     ensure!(
         program
             .is_some_and(|program| program.parent().is_some_and(|folder| folder.ends_with("Contents/MacOS"))),
-        "this program is not in Posthouse.app: move that to Applications, and start it there"
+        "this executable is not inside Posthouse.app: move Posthouse.app to Applications and start it from there"
     );
     Ok(())
 }

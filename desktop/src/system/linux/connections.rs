@@ -4,8 +4,8 @@ use std::net::{IpAddr, SocketAddr};
 
 /// The refusal to start if the user of a connection cannot be found.
 pub(crate) const WITHOUT_USERS: Option<&str> = Some(
-    "/proc/self/net/tcp does not list this program's connections, so other users cannot be kept out. \
-     The window needs Linux with /proc; `posthouse chat` works without it",
+    "/proc/self/net/tcp does not list this app's connections, so the app cannot block other users of this machine. The \
+     desktop app requires Linux with /proc. You can use `posthouse chat` instead",
 );
 /// Lists of the machine's connections: proc_pid_net(5). The second one is missing without IPv6.
 const TABLES: [&str; 2] = ["/proc/self/net/tcp", "/proc/self/net/tcp6"];

@@ -20,7 +20,8 @@ const NOT_FOUND: i32 = 0x8007_0002_u32.cast_signed();
 
 /// Writes the entries for the Start menu and for links, and adds the folder of the programs to the `PATH`.
 pub(crate) fn install(launch: &Launch) -> Result<()> {
-    let (program, options) = launch.command.split_first().context("the program does not know its path")?;
+    let (program, options) =
+        launch.command.split_first().context("cannot find the path of the executable")?;
     let register = || {
         let scheme = CURRENT_USER.create(SCHEME)?;
         scheme.set_string("", "URL:Posthouse")?;
@@ -88,7 +89,7 @@ fn set_in_path(launch: &Launch, is_in: bool) -> Result<()> {
     let folder = launch.command.first().and_then(|program| Path::new(program).parent()?.to_str());
     let environment = CURRENT_USER.create("Environment").context("cannot write to the registry")?;
     let before = or_missing(environment.get_string("Path"))?;
-    let after = changed_path(&before, folder.context("the program has no folder")?, is_in);
+    let after = changed_path(&before, folder.context("cannot find the folder of the executable")?, is_in);
     if after == before { Ok(()) } else { Ok(environment.set_expand_string("Path", after)?) }
 }
 
