@@ -20,26 +20,26 @@ pub(crate) struct GlobalOptions {
     /// The profile: one account on this machine [env: POSTHOUSE_PROFILE] [default: default].
     #[arg(long, global = true, value_name = "NAME")]
     profile: Option<String>,
-    /// The folder that holds the profiles [env: POSTHOUSE_HOME] [default: your folder for data of programs].
+    /// The folder that holds the profiles [env: POSTHOUSE_HOME] [default: your application data folder].
     #[arg(long, global = true, value_name = "DIR")]
     pub(crate) home: Option<PathBuf>,
-    /// Prints one JSON object a line.
+    /// Prints one JSON object per line.
     #[arg(long, global = true)]
     pub(crate) json: bool,
     /// Opens the vault with this file instead of the keyring or a passphrase [env: POSTHOUSE_KEY_FILE].
     #[arg(long, global = true, value_name = "FILE")]
     pub(crate) key_file: Option<PathBuf>,
-    /// How long to try to reach the relay, seconds.
+    /// How long to try to reach the relay, in seconds.
     #[arg(long, global = true, default_value_t = 10, value_name = "SECS",
           value_parser = clap::value_parser!(u64).range(1..=MAX_TIMEOUT))]
     timeout: u64,
-    /// Colours; NO_COLOR switches them off too.
+    /// When to use colours. NO_COLOR also turns them off.
     #[arg(long, global = true, default_value = "auto", value_enum, value_name = "WHEN")]
     pub(crate) color: ColorChoice,
-    /// Does what is asked for without a question, also at a terminal.
+    /// Skips confirmation prompts, even at a terminal.
     #[arg(long, global = true)]
     pub(crate) yes: bool,
-    /// Prints the help of the command.
+    /// Prints help for the command.
     #[arg(short, long, global = true, action = clap::ArgAction::HelpShort)]
     help: Option<bool>,
     /// An argument, and the text without quotation marks after it, which may belong to the name of a chat.

@@ -21,7 +21,7 @@ const READ_AHEAD: usize = 64 * 1024;
     after_help = "Examples:\n  posthouse rpc < requests.jsonl\n  echo '{\"jsonrpc\":\"2.0\",\"id\":1,\"method\":\"rpc.methods\"}' | posthouse rpc"
 )]
 pub(crate) struct RpcArgs {
-    /// Also starts without an account or with a locked vault: the methods `setup.*` register, link, recover and unlock.
+    /// Starts even without an account, or with a locked vault. Use the `setup.*` methods to register, link, recover or unlock.
     #[arg(long)]
     setup: bool,
 }

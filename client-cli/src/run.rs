@@ -60,11 +60,11 @@ pub(crate) async fn run(typed: CommandLine, output: &mut Output) -> Result<(), F
             done = dispatch(command, &global, &profile, output) => done,
             is_asking = stopped(&stop) => {
                 let message = if is_asking {
-                    "stopped at the question: nothing was done"
+                    "interrupted at the prompt: nothing was done"
                 } else if is_import {
-                    "stopped before the end: run it again to continue; `imports list` shows what was stored"
+                    "interrupted: run the command again to continue; `imports list` shows what was stored"
                 } else {
-                    "stopped before the end; the next command sends what is queued, and `retry` finishes an upload"
+                    "interrupted: the next command will send any queued messages, and `retry` finishes an upload"
                 };
                 Err(Failure::new(Exit::Interrupted, "interrupted", message))
             }

@@ -27,7 +27,7 @@ pub(crate) fn given(global: &GlobalOptions) -> Option<Unlock> {
 /// # Errors
 /// There is no terminal.
 pub(crate) async fn ask(profile: &Profile) -> Result<Unlock, Failure> {
-    let question = format!("Passphrase of the vault in {}: ", profile.dir().display());
+    let question = format!("Passphrase for the vault in {}: ", profile.dir().display());
     Ok(Unlock::Passphrase(prompt(&question)?))
 }
 
@@ -40,13 +40,13 @@ pub(crate) fn choose() -> Result<Unlock, Failure> {
     if first.is_empty() {
         return Err(Failure::usage(
             "no-passphrase",
-            "the passphrase is empty: choose one that nobody guesses",
+            "the passphrase is empty: choose one that is hard to guess",
         ));
     }
-    if *prompt("Again: ")? != *first {
+    if *prompt("Repeat the passphrase: ")? != *first {
         return Err(Failure::usage(
             "passphrases-differ",
-            "the two passphrases differ: nothing was made, try again",
+            "the passphrases do not match: nothing was created, try again",
         ));
     }
     Ok(Unlock::Passphrase(first))
@@ -99,12 +99,13 @@ pub(crate) async fn check_free(
 fn prompt(question: &str) -> Result<Zeroizing<String>, Failure> {
     rpassword::prompt_password(question).map(Zeroizing::new).map_err(|error| match error.kind() {
         ErrorKind::Interrupted | ErrorKind::UnexpectedEof => {
-            let message = "no passphrase was typed: nothing was done";
+            let message = "no passphrase was entered, so nothing was done";
             Failure::new(Exit::Interrupted, "interrupted", message)
         }
         _ => {
             let message = format!(
-                "the vault needs a passphrase, and there is no terminal to ask at: set {PASSPHRASE_VARIABLE}, or use --key-file"
+                "the vault needs a passphrase, but there is no terminal to ask for it: set \
+                 {PASSPHRASE_VARIABLE}, or use --key-file"
             );
             Failure::new(Exit::Vault, "no-passphrase", message)
         }

@@ -45,11 +45,12 @@ pub enum ClientError {
     BadName(#[from] BadName),
     /// A profile name is invalid.
     #[error(
-        "`{0}` is not a profile name: use 1 to 64 letters, digits, dots, underscores and hyphens, with no dot at either end and no name of a device such as `nul`"
+        "`{0}` is not a profile name: use 1 to 64 letters, digits, dots, underscores and hyphens. It must \
+         not start or end with a dot, or be a reserved device name such as `nul`"
     )]
     BadProfileName(String),
     /// No folder for profiles is configured.
-    #[error("cannot tell where profiles are kept: set POSTHOUSE_HOME to a folder")]
+    #[error("cannot determine where to store profiles: set POSTHOUSE_HOME to a folder")]
     NoHome,
     /// The relay's URL is invalid or unusable.
     #[error("cannot use `{url}` as a relay: {why}")]
@@ -60,7 +61,7 @@ pub enum ClientError {
         why: String,
     },
     /// The profile already belongs to a registered account.
-    #[error("this profile is registered as {0} already: use another --profile for another account")]
+    #[error("this profile is already registered as {0}: use another --profile for another account")]
     AlreadyRegistered(Alias),
     /// The profile has an unfinished registration of another alias.
     #[error(
@@ -77,7 +78,7 @@ pub enum ClientError {
     #[error("the registration of {0} is unfinished: run `register {0}` again to continue it")]
     NotRegistered(Alias),
     /// The text exceeds the maximum length of a message.
-    #[error("the text has {len} bytes and a message at most {limit}: send it in parts")]
+    #[error("the text is {len} bytes long, but the limit for a message is {limit}: send it in parts")]
     TextTooLong {
         /// Length of the text, bytes.
         len: usize,
@@ -85,7 +86,7 @@ pub enum ClientError {
         limit: usize,
     },
     /// The vault has no such conversation.
-    #[error("there is no conversation {0} in this vault: see `rooms`")]
+    #[error("there is no chat {0} in this vault: see `rooms`")]
     UnknownConversation(String),
     /// The vault has no such message.
     #[error("there is no message {0} in this vault")]
@@ -94,10 +95,10 @@ pub enum ClientError {
     #[error("message {0} was not sent by this account: only your own messages have receipts")]
     NotOwnMessage(u64),
     /// No contact request comes from this alias.
-    #[error("there is no contact request from {0}: see `requests`")]
+    #[error("there is no message request from {0}: see `requests`")]
     NoRequest(Alias),
     /// The vault knows no account with this alias.
-    #[error("this vault does not know {0}: write to them first, or check the spelling")]
+    #[error("this vault does not know {0}: message them first, or check the spelling")]
     UnknownPerson(Alias),
     /// The account is blocked.
     #[error("{0} is blocked: unblock them with `accept {0}`")]
@@ -106,16 +107,16 @@ pub enum ClientError {
     #[error("the account {0} was deleted: it cannot receive messages any more")]
     AccountDeleted(Alias),
     /// The alias is that of this account.
-    #[error("{0} is your own alias: name another person")]
+    #[error("{0} is your own address: choose another person")]
     OwnAlias(Alias),
     /// The relay binds the alias to another account than before.
     #[error(
-        "{0} now stands for another account than before. Compare safety numbers with the person, \
-         then accept the new account with `accept {0}`"
+        "{0} now belongs to a different account. Compare safety numbers with the person, then accept the \
+         new account with `accept {0}`"
     )]
     AccountChanged(Alias),
     /// Another sync runs on this vault.
-    #[error("a sync is already running: it also sends what you write now")]
+    #[error("a sync is already running: it will also send any new messages")]
     SyncRunning,
     /// Error of the vault.
     #[error(transparent)]
@@ -131,7 +132,7 @@ pub enum ClientError {
         why: String,
     },
     /// The relay's response is invalid or cannot be verified.
-    #[error("the relay at {url} gave a wrong answer when asked to {doing}: {why}")]
+    #[error("the relay at {url} gave an invalid response when asked to {doing}: {why}")]
     WrongAnswer {
         /// URL of the relay.
         url: String,
@@ -167,7 +168,7 @@ pub enum ClientError {
         why: String,
     },
     /// The identity of a room member cannot be verified.
-    #[error("cannot trust a record of {home} about one of its users: {why}")]
+    #[error("cannot trust a record from {home} about one of its users: {why}")]
     UntrustedMember {
         /// Domain of the member's relay.
         home: Domain,
@@ -194,7 +195,7 @@ pub enum ClientError {
     Refused {
         /// Action that was tried.
         doing: String,
-        /// Stable code of the reason.
+        /// Stable code for `reason`.
         reason: Refusal,
         /// Explanation from the relay.
         detail: String,

@@ -110,7 +110,7 @@ impl State {
     /// Says why a key does nothing.
     fn refuse(&mut self, key: char, message: &MessageView, now: Millis) {
         let why = match key {
-            'e' if message.direction == Direction::In => "only its author can edit a message",
+            'e' if message.direction == Direction::In => "only the author can edit a message",
             _ => "that is not possible with this message",
         };
         self.say(self.listed().and_then(trouble).unwrap_or_else(|| why.to_owned()), now);
@@ -120,14 +120,14 @@ impl State {
         let delete =
             |here| Deed::Run(Box::new(action(MessageCommand::Delete { message: message.local, here })));
         let question = if self.allows(MessageAction::Delete, message) {
-            Question::grave("Delete your message?").or("Delete for everybody", delete(false))
+            Question::grave("Delete your message?").or("Delete for everyone", delete(false))
         } else if self.allows(MessageAction::Moderate, message) {
-            Question::grave("Delete this message, which is not yours?")
-                .or("Delete for everybody", delete(false))
+            Question::grave("Delete this message from another member?")
+                .or("Delete for everyone", delete(false))
         } else {
             Question::grave("Delete this message?")
         };
-        self.mode = Mode::Ask(question.or("Delete only here", delete(true)).or_cancel());
+        self.mode = Mode::Ask(question.or("Delete only for me", delete(true)).or_cancel());
     }
 
     /// Asks whether a message goes to this chat.
@@ -141,7 +141,8 @@ impl State {
 
     fn offer_to_copy(&mut self, message: &MessageView, now: Millis) {
         let text = legible(message.text.as_deref().unwrap_or_default());
-        let mut question = Question::offer("Copy what?").or("The text", Deed::Copy(text.clone()));
+        let mut question =
+            Question::offer("What do you want to copy?").or("The text", Deed::Copy(text.clone()));
         for link in content::links(message, self.is_whole(message)).into_iter().filter(|link| *link != text) {
             question = question.or(clean(link), Deed::Copy(link.to_owned()));
         }
@@ -152,7 +153,7 @@ impl State {
     }
 
     fn offer_to_open(&mut self, message: &MessageView, now: Millis) {
-        let mut question = Question::offer("Open what?");
+        let mut question = Question::offer("What do you want to open?");
         if self.allows(MessageAction::Save, message) {
             question = question.or("The files", Deed::OpenFiles(message.local));
         }

@@ -13,20 +13,22 @@ pub(crate) fn title(chat: &Chat) -> &str {
     if chat.is_self {
         return "Note to self";
     }
-    chat.name.as_ref().map_or("A group without a name", |shown| shown.address.as_ref().unwrap_or(&shown.name))
+    chat.name.as_ref().map_or("Unnamed group", |shown| shown.address.as_ref().unwrap_or(&shown.name))
 }
 
 /// Returns why nothing can be written in a chat now.
 pub(crate) fn trouble(chat: &Chat) -> Option<String> {
     Some(match chat.state {
         RoomState::Active | RoomState::Founding => return None,
-        RoomState::Left if chat.imported => "this chat was imported, and can only be read".to_owned(),
+        RoomState::Left if chat.imported => "this chat was imported and is read-only".to_owned(),
         RoomState::Left => "you have left this group".to_owned(),
         RoomState::Removed => "you are no longer in this group".to_owned(),
         RoomState::Waiting => {
             clean(chat.reason.as_deref().unwrap_or("waiting for a member to let this device in"))
         }
-        RoomState::Broken => clean(chat.reason.as_deref().unwrap_or("this device cannot read the group now")),
+        RoomState::Broken => {
+            clean(chat.reason.as_deref().unwrap_or("this device cannot read the group right now"))
+        }
     })
 }
 
@@ -34,7 +36,7 @@ pub(crate) fn trouble(chat: &Chat) -> Option<String> {
 pub(crate) fn hindrance(chat: &Chat) -> Option<String> {
     match chat.state {
         RoomState::Left | RoomState::Removed => trouble(chat),
-        RoomState::Active if !chat.may_write => Some("only admins write here".to_owned()),
+        RoomState::Active if !chat.may_write => Some("only admins can post here".to_owned()),
         _ => None,
     }
 }

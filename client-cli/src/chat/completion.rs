@@ -141,8 +141,8 @@ impl State {
             .filter(|known| known.alias.name.as_str() == name || folded_name(&known.name) == name);
         match (called.next(), called.next()) {
             (Some(known), None) => Ok(known.alias),
-            (None, _) => Err(format!("nobody here is called {}: write the address", clean(word))),
-            _ => Err(format!("several people are called {}: write the address", clean(word))),
+            (None, _) => Err(format!("no one here is called {}: type the full address", clean(word))),
+            _ => Err(format!("several people are called {}: type the full address", clean(word))),
         }
     }
 }

@@ -83,7 +83,7 @@ impl State {
             }
             if doubted.as_ref() != Some(&text) {
                 self.say(
-                    format!("/{name} is no command here. /help lists them; Enter sends it as a text"),
+                    format!("/{name} is not a command: /help lists them. Press Enter to send it as text"),
                     now,
                 );
                 self.doubted = Some(text);

@@ -32,7 +32,7 @@ impl State {
             }
             Deed::Remove(text) => {
                 self.remove_from_input(&text, now);
-                self.say("removed: Ctrl+Y brings it back", now);
+                self.say("removed: press Ctrl+Y to undo", now);
             }
             Deed::OpenFiles(message) => self.open_files(message),
             Deed::OpenLink(link) if link.starts_with(INVITE_LINK) || ContactLink::is_meant(&link) => {
@@ -44,7 +44,7 @@ impl State {
             Deed::OpenLink(link) => self.errands.push(Errand::OpenLink(link)),
             Deed::Copy(text) => {
                 self.errands.push(Errand::Copy(text));
-                self.say("copied, if this terminal lets programs do that", now);
+                self.say("copied, if this terminal allows clipboard access", now);
             }
             Deed::Decide(request, decision) => self.decide(*request, decision),
         }
@@ -61,11 +61,11 @@ impl State {
         let alias = request.alias;
         let (command, told) = match decision {
             Decision::Accept => {
-                (PersonCommand::Accept { alias: alias.clone() }, format!("{alias} is a contact now"))
+                (PersonCommand::Accept { alias: alias.clone() }, format!("{alias} is now a contact"))
             }
             Decision::Reject => (
                 PersonCommand::Reject { alias: Some(alias.clone()), all: false },
-                format!("{alias} is turned away, and may ask again"),
+                format!("the request from {alias} was rejected; they can send another"),
             ),
             Decision::Block => (PersonCommand::Block { alias: alias.clone() }, format!("{alias} is blocked")),
         };

@@ -27,7 +27,7 @@ impl State {
             }
             Line::Disconnected { reason, .. } => {
                 if self.connection != Connection::Disconnected {
-                    self.say(format!("offline: {}. What you write goes out later", clean(&reason)), now);
+                    self.say(format!("offline: {}. Your messages will be sent later", clean(&reason)), now);
                 }
                 self.connection = Connection::Disconnected;
             }
@@ -55,7 +55,7 @@ impl State {
             }
             Line::RoomChanged { room, .. } => self.room_changed(room),
             Line::Request(request) => {
-                self.news = Some(format!("{} asks to talk", request.alias));
+                self.news = Some(format!("{} sent you a message request", request.alias));
                 let requests = PersonCommand::Requests { offline: true };
                 self.run(Purpose::Requests, Request::Person(requests));
             }

@@ -45,7 +45,7 @@ impl Files {
     pub(super) fn status(&self) -> Option<String> {
         match &self.progress {
             Some((transfer, _)) => Some(text::plain(&Line::Transfer(transfer.clone()))),
-            None => (self.running > 0).then(|| "working on files…".to_owned()),
+            None => (self.running > 0).then(|| "processing files…".to_owned()),
         }
     }
 }

@@ -47,7 +47,9 @@ impl State {
     pub(super) fn ask_for_files(&mut self, now: Millis) {
         match self.chat().map(|chat| matches!(chat.about, Some(About::Edit { .. }))) {
             None => self.say("open a chat first", now),
-            Some(true) => self.say("a change cannot add files: Esc ends it", now),
+            Some(true) => {
+                self.say("you cannot attach files while editing: press Esc to cancel the edit", now)
+            }
             Some(false) => {
                 self.leave_selection();
                 self.mode = Mode::Attach(Editor::default());
@@ -61,7 +63,7 @@ impl State {
         let completion = paths::complete(line.text(), std::env::home_dir().as_deref());
         *line = Editor::new(completion.line);
         match completion.names.len() {
-            0 => self.say("no file begins like that", now),
+            0 => self.say("no matching file", now),
             1 => self.note = None,
             count => self.say(clean(&completion.names[..count.min(MAX_NAMES)].join("  ")), now),
         }
@@ -132,10 +134,13 @@ impl State {
     /// Asks whether files are opened that can be seen only once.
     pub(super) fn ask_to_open_once(&mut self, message: &Message, now: Millis) {
         if has_opener() {
-            let question = Question::grave("This can be seen only once.");
+            let question = Question::grave("This file can only be viewed once.");
             self.mode = Mode::Ask(question.or("Open it now", Deed::OpenFiles(message.local)).or_cancel());
         } else {
-            self.say("this can be seen only once, and no program here opens files: use another device", now);
+            self.say(
+                "this file can only be viewed once, and no program here can open files: use another device",
+                now,
+            );
         }
     }
 
@@ -144,7 +149,7 @@ impl State {
         if message.files.is_empty() {
             self.say("this message has no files", now);
         } else if is_once(message) {
-            self.say("this is to be seen once: o opens it", now);
+            self.say("this file can only be viewed once: press o to open it", now);
         } else {
             self.start_job(FileJob::Save, save(message.local));
         }
@@ -204,14 +209,13 @@ impl State {
     /// An album is not offered unchanged, because its other files would keep their places, too.
     fn offer_another_way(&mut self, paths: &[PathBuf], tried: Treatment, failure: &Failure, now: Millis) {
         let question = match (failure.code.as_str(), paths) {
-            (MAY_TELL_PLACE, [_]) => Question::grave(format!(
-                "{} may tell where it was made, and that cannot be removed.",
-                names(paths)
-            ))
-            .or("Send it unchanged, with its place", Deed::Send(Treatment::Original)),
+            (MAY_TELL_PLACE, [_]) => {
+                Question::grave(format!("{} may contain location data that cannot be removed.", names(paths)))
+                    .or("Send it unchanged, with any location data", Deed::Send(Treatment::Original))
+            }
             (MAY_TELL_PLACE, _) => {
                 return self
-                    .say(format!("not sent. Attach this one alone: {}", clean(&failure.message)), now);
+                    .say(format!("not sent. Attach this file on its own: {}", clean(&failure.message)), now);
             }
             (UNSUITABLE, _) if tried == Treatment::Standard => {
                 let label = if paths.len() == 1 { "Send it as a file" } else { "Send all as files" };
@@ -230,7 +234,7 @@ impl State {
     pub(super) fn leave(&mut self, now: Millis) {
         if self.files.status().is_some() && !self.files.is_warned {
             self.files.is_warned = true;
-            self.say("files are still being sent or saved. Ctrl+Q once more leaves", now);
+            self.say("files are still being sent or saved. Press Ctrl+Q again to quit", now);
         } else {
             self.is_over = true;
         }

@@ -61,7 +61,7 @@ impl State {
             KeyCode::Char('l') if control => self.errands.push(Errand::Repaint),
             KeyCode::Char('z') if control && !crate::system::CAN_SUSPEND => {}
             KeyCode::Char('z') if control && self.files.status().is_some() => {
-                self.say("files are still being sent or saved: Ctrl+Z works afterwards", now);
+                self.say("files are still being sent or saved: press Ctrl+Z when they have finished", now);
             }
             KeyCode::Char('z') if control => self.errands.push(Errand::Suspend),
             KeyCode::Char('f') if control => self.search_key(),
@@ -128,9 +128,7 @@ impl State {
         let width = view::input_width(self);
         let Some(chat) = self.chat_mut() else { return };
         match key.code {
-            KeyCode::Tab if chat.input.word().starts_with(['@', '/']) => {
-                self.say("nothing here begins like that", now)
-            }
+            KeyCode::Tab if chat.input.word().starts_with(['@', '/']) => self.say("nothing to complete", now),
             KeyCode::Tab => self.choose(None),
             KeyCode::Enter if key.modifiers.intersects(KeyModifiers::ALT | KeyModifiers::SHIFT) => {
                 chat.input.insert("\n");
@@ -202,7 +200,7 @@ impl State {
             _ => {
                 // Enter at the end of a typed text must not decide.
                 question.selected = None;
-                self.say("you can write after you accept: Down, then Enter", now);
+                self.say("to reply, accept the request first: press Down, then Enter", now);
             }
         }
     }
@@ -344,7 +342,7 @@ impl State {
     fn command_in_list(&mut self, text: &str, now: Millis) {
         let found = commands::split(text).and_then(|(name, typed)| Some((commands::find(name)?, typed)));
         let Some((command, typed)) = found else {
-            return self.say("that is no command. /help lists them", now);
+            return self.say("unknown command. Type /help for a list", now);
         };
         self.back();
         if let Err(why) = self.command(command, typed, now) {

@@ -78,17 +78,17 @@ const MAX_SLEEP: Duration = Duration::from_secs(60);
 /// `chat`
 #[derive(Debug, Args)]
 #[command(
-    after_help = "Examples:\n  posthouse chat\n  posthouse chat bob@b.example\n  posthouse chat Garden --notify desktop\n\n\
-F1 shows the keys and the commands. Shift and the mouse select text, as everywhere in a terminal."
+    after_help = "Examples:\n  posthouse chat\n  posthouse chat bob@b.example\n  posthouse chat Garden --notify \
+         desktop\n\nPress F1 to see the keys and commands. To select text with the mouse, hold Shift."
 )]
 pub(crate) struct ChatArgs {
-    /// The chat to open: a person, or the name of a room or a person.
+    /// The chat to open: an address, or the name of a group or a person.
     #[arg(value_name = "WITH")]
     with: Vec<String>,
-    /// How a new message is announced.
+    /// How to notify you of a new message.
     #[arg(long, value_enum, default_value = "bell", value_name = "HOW")]
     notify: Notify,
-    /// Leaves the mouse to the terminal.
+    /// Lets the terminal handle the mouse.
     #[arg(long)]
     no_mouse: bool,
     /// How pictures are shown.
@@ -127,7 +127,7 @@ pub(crate) async fn run(
             return unlock::ask(profile).await;
         }
         let (reply, typed) = oneshot::channel();
-        let ended = |_| Failure::new(Exit::Interrupted, "interrupted", "no passphrase was typed");
+        let ended = |_| Failure::new(Exit::Interrupted, "interrupted", "no passphrase was entered");
         questions.send(reply).await.map_err(|_| ended(()))?;
         typed.await.map(Unlock::Passphrase).map_err(|_| ended(()))
     };
@@ -162,7 +162,7 @@ pub(crate) async fn run(
     };
     let (kept, shown) = tokio::join!(Box::pin(suspension.keep(keeper, ask)), screen);
     for (with, text) in shown? {
-        let message = format!("this text to {with} was not sent, and is not stored:\n{text}");
+        let message = format!("this message to {with} was not sent or saved:\n{text}");
         output.line(&Line::Warning { code: "not-stored".to_owned(), message })?;
     }
     kept

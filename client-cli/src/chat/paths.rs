@@ -84,7 +84,7 @@ fn checked(path: &Path) -> Result<PathBuf, String> {
     let shown = clean(&path.display().to_string());
     let unreadable = |error: std::io::Error| format!("cannot attach {shown}: {error}");
     if !fs::metadata(path).map_err(unreadable)?.is_file() {
-        return Err(format!("cannot attach {shown}: it is no file"));
+        return Err(format!("cannot attach {shown}: it is not a file"));
     }
     std::path::absolute(path).map_err(unreadable)
 }
@@ -197,7 +197,7 @@ mod tests {
         let (home, map) = (Some(folder.path()), folder.path().join("ann's map.png"));
         fs::write(&map, "map").unwrap();
         assert_eq!(files("~/ann's map.png ", home), Ok(vec![map]));
-        assert!(files("~/", home).unwrap_err().ends_with("it is no file"));
+        assert!(files("~/", home).unwrap_err().ends_with("it is not a file"));
         assert!(files("\"~/ann's map.png\" ~/missing", home).unwrap_err().contains("missing"));
     }
 

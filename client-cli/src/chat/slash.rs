@@ -106,15 +106,16 @@ impl State {
     /// Asks which of the listed groups to join.
     fn offer_groups(&mut self, groups: &[OpenGroup]) {
         let Some(command) = commands::find("join") else { return };
-        let mut question =
-            Question::grave("Join a group? Its members see your address. /groups WORDS finds others.");
+        let mut question = Question::grave(
+            "Join a group? Its members will see your address. To find other groups, type /groups WORDS.",
+        );
         for group in groups {
             let Ok(request) = command.request("room join", "", std::slice::from_ref(&group.link)) else {
                 continue;
             };
             let purpose = Purpose::Command { command, chat: self.open_key(), typed: String::new() };
             let label = format!(
-                "{} {}, of {}",
+                "{} {}, owned by {}",
                 if group.approve { "Ask to join" } else { "Join" },
                 group.name,
                 group.owner
@@ -157,7 +158,7 @@ impl State {
         } else if let Some(Line::RoomLink(newest)) = links.last() {
             let text = links.iter().map(|line| text::plain(line)).collect::<Vec<_>>().join("\n\n");
             let (title, copy) =
-                ("Whoever has such a link can ask to come in".to_owned(), Some(newest.link.clone()));
+                ("Anyone with an invite link can ask to join".to_owned(), Some(newest.link.clone()));
             self.show_page(Page::Text { title, text, copy });
         } else {
             let mut said = Vec::new();
@@ -165,7 +166,7 @@ impl State {
                 match line {
                     Line::RoomCreated(created) => {
                         self.open_chat(Conversation::Room(created.room));
-                        said.push("the group is made: /invite and /link bring people in".to_owned());
+                        said.push("group created: use /invite or /link to add people".to_owned());
                     }
                     Line::Change(change) => said.extend(change_news(change)),
                     Line::RoomHub { .. } => said.push("done".to_owned()),
@@ -174,7 +175,7 @@ impl State {
                     line => said.push(clean(&text::plain(line))),
                 }
             }
-            self.say(if lines.is_empty() { "there is none".to_owned() } else { said.join("; ") }, now);
+            self.say(if lines.is_empty() { "nothing to show".to_owned() } else { said.join("; ") }, now);
         }
     }
 }
@@ -182,7 +183,7 @@ impl State {
 /// Returns the title of an answer that takes a page.
 fn page_title(line: &Line) -> Option<&'static str> {
     match line {
-        Line::Audit(_) => Some("Who learns what"),
+        Line::Audit(_) => Some("What each relay can see"),
         Line::Directory(_) => Some("Directory"),
         Line::RoomTeams { .. } => Some("Organisation"),
         _ => None,
@@ -196,7 +197,7 @@ pub(super) fn change_news(status: &ChangeStatus) -> Option<String> {
     }
     Some(match status.state {
         ChangeState::Waiting | ChangeState::Deciding => {
-            format!("on its way: {}", clean(&status.change.to_string()))
+            format!("in progress: {}", clean(&status.change.to_string()))
         }
         ChangeState::Done | ChangeState::Refused => text::plain(&Line::Change(status.clone())),
     })
@@ -205,9 +206,9 @@ pub(super) fn change_news(status: &ChangeStatus) -> Option<String> {
 /// Returns what has become of following an invite link.
 pub(super) fn join_news(join: &Join) -> String {
     match join.state {
-        JoinState::Joined => format!("{} let you in", join.maker),
+        JoinState::Joined => format!("{} added you to the group", join.maker),
         JoinState::Asking => {
-            format!("asking {}: the group appears when their device has answered", join.maker)
+            format!("join request sent to {}: the group will appear when their device responds", join.maker)
         }
         _ => text::plain(&Line::Join(join.clone())),
     }

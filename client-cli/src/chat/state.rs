@@ -424,10 +424,10 @@ impl State {
                     self.close_chat();
                     let request = Box::new(request);
                     let decide = |decision| Deed::Decide(request.clone(), decision);
-                    let question = Question::grave("What they wrote is shown after you accept.")
+                    let question = Question::grave("You will see their messages after you accept.")
                         .or("Accept", decide(Decision::Accept))
-                        .or("Reject: they are not told, and may ask again", decide(Decision::Reject))
-                        .or("Block: what they wrote is lost", decide(Decision::Block))
+                        .or("Reject: they are not notified, and can ask again", decide(Decision::Reject))
+                        .or("Block: their messages are discarded", decide(Decision::Block))
                         .or("Decide later", Deed::Nothing);
                     self.open = Open::Request(request, question);
                     self.mode = Mode::Write;

@@ -205,7 +205,7 @@ impl TaskRunner {
             let failure = Failure::new(
                 Exit::Other,
                 "no-program",
-                "no program of this machine opens the link: c copies it",
+                "no program on this machine can open the link: press c to copy it",
             );
             let done = if is_open { Ok(()) } else { Err(failure) };
             // Fails if the screen has ended.
@@ -342,7 +342,7 @@ async fn run(
     lines: &mut Vec<Line>,
 ) -> Result<(), Failure> {
     let ended =
-        || Failure::new(Exit::Interrupted, "interrupted", "the vault was closed before this was done");
+        || Failure::new(Exit::Interrupted, "interrupted", "the vault was closed before the command finished");
     let open = connection.wait_for(Option::is_some).await.map(|open| open.clone());
     let connection = open.ok().flatten().ok_or_else(ended)?;
     let (output, mut items) = OutputSender::channel();

@@ -27,7 +27,7 @@ pub(crate) enum Notify {
     /// The terminal's bell.
     #[default]
     Bell,
-    /// A notification of the desktop, where the terminal knows the sequence OSC 9. It names the sender.
+    /// A desktop notification that names the sender, if the terminal supports the OSC 9 sequence.
     Desktop,
     /// Nothing.
     Off,
@@ -61,7 +61,7 @@ pub(crate) fn check() -> Result<(), Failure> {
     if stdin().is_terminal() && stdout().is_terminal() {
         return Ok(());
     }
-    let message = "`chat` needs a terminal: scripts use `send`, `inbox` and `listen`, or `rpc`";
+    let message = "`chat` needs a terminal: in scripts, use `send`, `inbox` and `listen`, or `rpc`";
     Err(Failure::usage("no-terminal", message))
 }
 

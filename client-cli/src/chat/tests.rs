@@ -271,7 +271,7 @@ fn a_file_that_may_tell_its_place_is_sent_only_after_a_question() {
     let refused = posthouse_client::FileFault::MayTellPlace { name: "ride.avi".to_owned() };
     let done = Err(Failure::from(posthouse_client::ClientError::from(refused)));
     state.on_answer(Answer { purpose, lines: Vec::new(), done: done.clone() }, NOW);
-    assert_shows(&state, "Send it unchanged, with its place");
+    assert_shows(&state, "Send it unchanged, with any location data");
 
     // Neither Enter alone, nor what is typed on, sends it unchanged.
     press(&mut state, KeyCode::Enter);
@@ -390,7 +390,7 @@ fn a_command_of_another_program_is_sent_only_when_it_is_meant() {
     let mut state = opened((80, 12), Vec::new());
     write(&mut state, "/whois");
     press(&mut state, KeyCode::Enter);
-    assert!(screen(&state, MONO).contains("/whois is no command here"), "{}", screen(&state, MONO));
+    assert!(screen(&state, MONO).contains("/whois is not a command"), "{}", screen(&state, MONO));
     assert_eq!(sent(state.take_tasks()), None);
     press(&mut state, KeyCode::Enter);
     assert_eq!(sent(state.take_tasks()).map(|(_, text)| text).as_deref(), Some("/whois"));
@@ -449,7 +449,7 @@ fn a_change_that_cannot_be_stored_returns_as_a_change() {
     let done = Err(Failure::new(Exit::Vault, "vault-full", "the disk is full"));
     state.on_answer(Answer { purpose: purpose.unwrap(), lines: Vec::new(), done }, NOW);
     assert_eq!(written(&state), "at eihgt");
-    assert!(screen(&state, MONO).contains("Change: at eihgt"), "{}", screen(&state, MONO));
+    assert!(screen(&state, MONO).contains("Editing: at eihgt"), "{}", screen(&state, MONO));
     press(&mut state, KeyCode::Esc);
     assert_eq!(written(&state), "a draft");
 }

@@ -82,7 +82,7 @@ pub(crate) async fn run(
         }
     }
     let Some(mut deleted) = deleted else {
-        let message = "the running `listen` ended before it was done: run the command again";
+        let message = "the running `listen` ended before the command finished: run the command again";
         return Err(Failure::new(Exit::Other, LISTENER_GONE, message));
     };
     if deletion.vault {
@@ -100,18 +100,20 @@ async fn ask(
     profile: &Profile,
 ) -> Result<RecoveryWords, Failure> {
     if !*is_confirmed && !std::io::stdin().is_terminal() {
-        let message = "the account would be gone for good: say --yes where no terminal is there to ask, and give the 24 words on standard input";
+        let message = "this would delete the account permanently, and there is no terminal to ask for confirmation: \
+             add --yes, and pass the recovery phrase on standard input";
         return Err(Failure::usage("not-confirmed", message));
     }
     if !*is_confirmed {
         let history = match deletes_vault {
-            true => "The history on this machine goes, too.".to_owned(),
-            false => format!("The history on this machine stays, in {}.", profile.dir().display()),
+            true => "The history on this machine will be deleted too.".to_owned(),
+            false => format!("The history on this machine will be kept in {}.", profile.dir().display()),
         };
         let question = format!(
-            "This deletes the account for good: you leave your groups, your direct chats end, all your devices are closed out, and your relay \
-             deletes what it keeps for you. The name is given to no account again. What others have of you stays with them. \
-             {history}\nDelete the account? [y/N] "
+            "This deletes the account permanently. You will leave your groups, your direct chats will end, \
+             all your devices will lose access, and your relay will delete the data that it stores for \
+             you. The address will never be given to another account. Other people keep the messages that \
+             you sent them. {history}\nDelete the account? [y/N] "
         );
         if !input::confirm(&question).await? {
             return Err(Failure::new(Exit::Refused, "declined", "nothing was deleted"));

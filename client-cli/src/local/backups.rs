@@ -65,8 +65,8 @@ pub(crate) async fn run(
 pub(super) fn damage_warning(report: &Report) -> Option<Line> {
     let why = report.damage.as_ref()?;
     let message = format!(
-        "the backup is damaged among its files: {why}. All messages are restored, but only {} of {} files; another \
-         copy of the backup may have more",
+        "some attachments in the backup are damaged: {why}. All messages were restored, but only {} of {} \
+         files; another copy of the backup may have more",
         report.files.included,
         report.files.included + report.files.missing
     );

@@ -29,13 +29,14 @@ use crate::vault::Vault;
 #[derive(Debug, Args)]
 #[command(
     after_help = "Examples:\n  posthouse link alice@a.example\n  posthouse link alice@a.example --name Laptop\n\n\
-Shows a code. On a device that is in the account type `posthouse device link` and the code, and compare the number that both show."
+         This command shows a code. On a device that is already linked, run `posthouse device link` with \
+         that code, then check that both devices show the same number."
 )]
 pub(crate) struct LinkArgs {
-    /// The account's alias, such as alice@a.example.
+    /// The account's address, such as alice@a.example.
     #[arg(value_parser = address)]
     alias: Alias,
-    /// The relay's URL [default: https:// and the alias's domain].
+    /// The relay's URL [default: https:// and the domain of the address].
     #[arg(long, value_name = "URL")]
     relay: Option<String>,
     /// The name of this device [default: the machine's name].
@@ -46,35 +47,37 @@ pub(crate) struct LinkArgs {
 /// `recover`
 #[derive(Debug, Args)]
 #[command(
-    after_help = "Examples:\n  posthouse recover alice@a.example\n  posthouse recover alice@a.example --others revoke --backup alice.backup\n  posthouse recover alice@a.example --backup alice.backup --move-to alice@c.example\n\n\
-Asks for the 24 words, at the terminal or on standard input. A profile that was restored from a backup keeps its history."
+    after_help = "Examples:\n  posthouse recover alice@a.example\n  posthouse recover alice@a.example --others \
+         revoke --backup alice.backup\n  posthouse recover alice@a.example --backup alice.backup --move-to \
+         alice@c.example\n\nThis command reads the recovery phrase (24 words) from the terminal or \
+         standard input. A profile that was restored from a backup keeps its history."
 )]
 pub(crate) struct RecoverArgs {
-    /// The account's alias, such as alice@a.example.
+    /// The account's address, such as alice@a.example.
     #[arg(value_parser = address)]
     alias: Alias,
-    /// What to do with the account's other devices [default: asks at the terminal, keeps them elsewhere; revokes them with `--move-to`].
+    /// What to do with the account's other devices [default: ask at a terminal, otherwise keep them; with `--move-to`, revoke them].
     #[arg(long, value_enum, value_name = "WHAT")]
     others: Option<OtherDevices>,
-    /// First restores the history from a backup.
+    /// Restores the history from this backup first.
     #[arg(long, value_name = "FILE", group = "copy")]
     backup: Option<PathBuf>,
-    /// In place of a backup, the file that a contact has made with `contact export`.
+    /// Instead of a backup, a file that one of your contacts created with `contact export`.
     #[arg(long, value_name = "FILE", group = "copy", requires = "move_to")]
     record: Option<PathBuf>,
-    /// Moves the account to this alias at another relay. The old relay is not needed.
+    /// Moves the account to this address at another relay. The old relay is not needed.
     #[arg(long, value_name = "NEW", requires = "copy")]
     move_to: Option<String>,
-    /// An invite token or the link of an invitation, where the new relay asks for one.
+    /// An invite token or invitation link, if the new relay requires one.
     #[arg(long, value_name = "INVITATION", allow_hyphen_values = true, requires = "move_to")]
     invite: Option<String>,
-    /// Your e-mail address or phone number, where the new relay sends a code first.
+    /// Your e-mail address or phone number, if the new relay requires a verification code.
     #[arg(long, value_name = "ADDRESS", requires = "move_to")]
     send_code_to: Option<String>,
-    /// The code that has arrived there.
+    /// The verification code that you received.
     #[arg(long, value_name = "CODE", conflicts_with = "send_code_to", requires = "move_to")]
     code: Option<String>,
-    /// The relay's URL; with --move-to, that of the new relay [default: https:// and the alias's domain].
+    /// The relay's URL; with --move-to, the new relay's URL [default: https:// and the domain of the address].
     #[arg(long, value_name = "URL")]
     relay: Option<String>,
     /// The name of this device [default: the machine's name].
@@ -148,7 +151,7 @@ async fn confirm_number(device: &mut Linking, output: &mut Output) -> Result<boo
 }
 
 fn interrupted() -> Failure {
-    let message = "stopped before the end: this device is not in the account; `link` begins again";
+    let message = "interrupted: this device was not linked. Run `link` to start again";
     Failure::new(Exit::Interrupted, "interrupted", message)
 }
 
@@ -224,7 +227,7 @@ async fn recover_elsewhere(
 }
 
 async fn other_devices(args: &RecoverArgs) -> Result<OtherDevices, Failure> {
-    let question = "Are the account's other devices lost or stolen? They are revoked then. [y/N] ";
+    let question = "Are the account's other devices lost or stolen? If so, they will be revoked. [y/N] ";
     Ok(match args.others {
         Some(others) => others,
         None if std::io::stdin().is_terminal() && input::confirm(question).await? => OtherDevices::Revoke,
@@ -303,7 +306,7 @@ async fn revoke_in(
         vault.run(global.timed(request), output, collect).await?;
         if !added.is_empty() && !input::confirm(&text::revoke_question(&device, &added)).await? {
             let message = format!(
-                "nothing was revoked. To revoke {device} alone, and leave the devices that it has added in the account, add `--keep-added`"
+                "nothing was revoked. To revoke only {device}, and keep the devices that it linked, add `--keep-added`"
             );
             return Err(Failure::new(Exit::Refused, "declined", message));
         }

@@ -46,8 +46,10 @@ pub(crate) async fn run(
 fn create(path: &Path) -> Result<impl Write, Failure> {
     let file = private_files::create(path).map_err(|error| {
         let advice = match error.kind() {
-            io::ErrorKind::AlreadyExists => "it exists, and nothing is overwritten: name another file",
-            _ => "check that the folder exists and is yours",
+            io::ErrorKind::AlreadyExists => {
+                "the file already exists and will not be overwritten: choose another name"
+            }
+            _ => "check that the folder exists and that you can write to it",
         };
         let message = format!("cannot write {}: {error}; {advice}", path.display());
         Failure::new(Exit::Other, "export-failed", message)

@@ -80,7 +80,7 @@ async fn complete(
         if preview.dates.is_empty() || !global.asks() {
             break preview;
         }
-        let chosen = input::answer("Which number is right? ").await?;
+        let chosen = input::answer("Which option is correct? Type its number: ").await?;
         *dates = (1..)
             .zip(&preview.dates)
             .find(|(number, _)| chosen.parse() == Ok(*number))
@@ -94,7 +94,7 @@ async fn complete(
         return if global.yes {
             Ok(true)
         } else {
-            Err(Failure::usage("not-confirmed", "nothing was imported: add --yes to import this"))
+            Err(Failure::usage("not-confirmed", "nothing was imported: add --yes to confirm the import"))
         };
     }
     ask_who(&preview, me).await?;
@@ -108,7 +108,9 @@ async fn complete(
         }
     }
     let messages = counted(chats.iter().map(|chat| chat.messages).sum(), "message", "messages");
-    if input::confirm(&format!("Import {messages}? Only your devices get the import. [y/N] ")).await? {
+    if input::confirm(&format!("Import {messages}? Only your own devices will receive the import. [y/N] "))
+        .await?
+    {
         Ok(true)
     } else {
         Err(Failure::usage("not-confirmed", "nothing was imported"))
@@ -117,9 +119,10 @@ async fn complete(
 
 async fn ask_who(preview: &ImportPreview, me: &mut Option<String>) -> Result<(), Failure> {
     while check_answers(preview, me.as_deref()).is_err() {
-        let again = if me.is_some() { "That is not exactly one of these people. " } else { "" };
+        let again = if me.is_some() { "That does not match exactly one of these people. " } else { "" };
         let typed =
-            input::answer(&format!("{again}Who are you? Type the number, the name, or `{NOBODY}`: ")).await?;
+            input::answer(&format!("{again}Which one is you? Type the number, the name, or `{NOBODY}`: "))
+                .await?;
         let numbered = (1..).zip(preview.people.keys()).find(|(number, _)| typed.parse() == Ok(*number));
         *me = Some(numbered.map_or(typed, |(_, id)| id.clone()));
     }
@@ -131,11 +134,15 @@ async fn ask_where(chat: &ExportedChat) -> Result<String, Failure> {
     let name = chat.name.clone().unwrap_or_else(|| format!("chat {}", chat.number));
     if let Some(key) = &chat.proposed {
         let proposal =
-            if key.contains('@') { format!("chat with {key}") } else { "group of that name".to_owned() };
-        let answer = input::optional_answer(&format!("Does your {proposal} continue {name}? [y/N] ")).await?;
+            if key.contains('@') { format!("chat with {key}") } else { "group of the same name".to_owned() };
+        let answer =
+            input::optional_answer(&format!("Is your {proposal} the continuation of {name}? [y/N] ")).await?;
         if matches!(answer.to_lowercase().as_str(), "y" | "yes") {
             return Ok(key.clone());
         }
     }
-    input::optional_answer(&format!("Which contact or group continues {name}? Press Enter for none: ")).await
+    input::optional_answer(&format!(
+        "Which contact or group is the continuation of {name}? Press Enter for none: "
+    ))
+    .await
 }

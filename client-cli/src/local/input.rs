@@ -43,7 +43,7 @@ pub(crate) async fn words() -> Result<Zeroizing<String>, Failure> {
         // If standard error is closed, the question is lost.
         let _ = writeln!(
             std::io::stderr(),
-            "The 24 words of the recovery code, in order, on one line or several:"
+            "Enter the 24 words of your recovery phrase, in order, on one or more lines:"
         );
     }
     words_of(unicode(BufReader::new(tokio::io::stdin())).await?).await
@@ -58,7 +58,7 @@ pub(crate) async fn answer(question: &str) -> Result<String, Failure> {
 }
 
 fn nothing_typed() -> Failure {
-    Failure::new(Exit::Interrupted, "interrupted", "nothing was typed: nothing was done")
+    Failure::new(Exit::Interrupted, "interrupted", "no input was entered, so nothing was done")
 }
 
 /// Asks for a line of text that may be empty.
@@ -178,7 +178,8 @@ async fn line(from: &mut (impl AsyncBufRead + Unpin)) -> Result<Option<String>, 
 
 fn text(bytes: Vec<u8>) -> Result<String, Failure> {
     let too_long = || {
-        let message = format!("a text on standard input is longer than {MAX_TEXT} bytes: send it in parts");
+        let message =
+            format!("a message on standard input is longer than {MAX_TEXT} bytes: send it in parts");
         Failure::usage("text-too-long", message)
     };
     if bytes.len() > if is_utf16(&bytes) { 2 * MAX_WRITTEN } else { MAX_WRITTEN } {
@@ -194,7 +195,7 @@ fn text(bytes: Vec<u8>) -> Result<String, Failure> {
 }
 
 fn not_text() -> Failure {
-    let cause = "standard input is not in UTF-8, but most likely in a code page such as Windows-1252";
+    let cause = "standard input is not in UTF-8; it is probably in a code page such as Windows-1252";
     Failure::usage("not-text", format!("{cause}: {}", crate::system::CONVERT_INPUT))
 }
 

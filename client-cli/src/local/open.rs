@@ -25,7 +25,7 @@ pub(crate) struct OpenArgs {
     /// The message: its number in `history`, which is `local` in JSON.
     #[arg(value_parser = message_number)]
     message: u64,
-    /// Only this file, if the message has several: 1 for the first one.
+    /// Only this file, if the message has several. The first file is 1.
     #[arg(long, value_name = "NUMBER")]
     file: Option<u64>,
 }
@@ -70,7 +70,7 @@ pub(crate) async fn run(
 /// The folder cannot be created.
 pub(crate) fn folder_for_copies(profile: &Profile, message: u64) -> Result<PathBuf, Failure> {
     Client::folder_for_copies(profile, message).map_err(|error| {
-        Failure::new(Exit::Other, "cannot-save", format!("cannot make a folder for the copy: {error}"))
+        Failure::new(Exit::Other, "cannot-save", format!("cannot create a folder for the copy: {error}"))
     })
 }
 
@@ -98,8 +98,8 @@ async fn open(path: &Path) -> Result<(), Failure> {
     let shown = path.display();
     if !is_harmless(path) {
         let message = format!(
-            "not opened, as it might run as a program: save it, and look at it first. Only pictures, videos, sound, PDF and \
-             plain text are opened. A copy is in {shown}"
+            "the file was not opened because it might run as a program: save it and inspect it first. Only \
+             pictures, videos, audio, PDF and plain text are opened. A copy is in {shown}"
         );
         return Err(Failure::new(Exit::Refused, "is-program", message));
     }
@@ -108,7 +108,7 @@ async fn open(path: &Path) -> Result<(), Failure> {
         return Ok(());
     }
     let message = format!(
-        "no program of this machine opens {shown}: open it yourself, or keep it with `posthouse save`"
+        "no program on this machine can open {shown}: open it yourself, or keep it with `posthouse save`"
     );
     Err(Failure::new(Exit::Other, "no-program", message))
 }

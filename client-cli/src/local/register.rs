@@ -25,25 +25,27 @@ const WRONG_CODE: &str = "wrong-code";
 
 /// `register`
 #[derive(Debug, Args)]
-#[command(
-    after_help = "Examples:\n  posthouse register alice --invite 'https://a.example/join#a.example/TOKEN'\n  posthouse register alice@a.example --invite TOKEN\n  posthouse register alice@a.localhost --relay http://127.0.0.1:6480\n\n\
-Some relays first send a code to your e-mail address or phone, or let you sign in at your organisation: the command then asks. Without a \
-terminal, run it with --send-code-to, and again with --code."
-)]
+#[command(after_help = "Examples:\n  posthouse register alice --invite \
+         'https://a.example/join#a.example/TOKEN'\n  posthouse register alice@a.example --invite \
+         TOKEN\n  posthouse register alice@a.localhost --relay http://127.0.0.1:6480\n\nSome relays first \
+         send a code to your e-mail address or phone, or ask you to sign in with your organisation. In \
+         that case the command prompts you. Without a terminal, run it once with --send-code-to, then \
+         again with --code.")]
 pub(crate) struct RegisterArgs {
-    /// The alias, such as alice@a.example. With the link of an invitation, the name is enough; a personal one has the name.
+    /// Your new address, such as alice@a.example. With an invitation link, the name is enough; a personal invitation
+    /// already includes the name.
     #[arg(required_unless_present = "invite")]
     pub(crate) alias: Option<String>,
-    /// The relay's URL [default: https:// and the alias's domain].
+    /// The relay's URL [default: https:// and the domain of the address].
     #[arg(long, value_name = "URL")]
     pub(crate) relay: Option<String>,
-    /// An invite token or the link of an invitation, where the relay asks for one.
+    /// An invite token or invitation link, if the relay requires one.
     #[arg(long, value_name = "INVITATION", allow_hyphen_values = true)]
     pub(crate) invite: Option<Zeroizing<String>>,
-    /// Your e-mail address or phone number, where the relay sends a code first.
+    /// Your e-mail address or phone number, if the relay requires a verification code.
     #[arg(long, value_name = "ADDRESS")]
     send_code_to: Option<String>,
-    /// The code that has arrived there.
+    /// The verification code that you received.
     #[arg(long, value_name = "CODE", conflicts_with = "send_code_to")]
     code: Option<String>,
 }
@@ -60,7 +62,8 @@ pub(crate) async fn run(
         (None, Some(link)) if link.contains('/') => invited_as(link, args.relay.as_deref()).await?,
         (None, _) => None,
     };
-    let advice = "this invitation names nobody: write your address, as in `posthouse register alice@a.example --invite …`";
+    let advice = "this invitation does not include an address: give the address that you want, as in `posthouse \
+         register alice@a.example --invite …`";
     let alias = alias.ok_or_else(|| Failure::usage("usage", advice))?;
     let known = Mutex::new(None);
     if let Some(code) = &args.code {
@@ -154,8 +157,7 @@ async fn sign_in(person: &NewPerson) -> Result<(), Failure> {
 /// Asks where the relay is to send its code.
 pub(super) async fn ask_address(channels: &[String]) -> Result<String, Failure> {
     if !std::io::stdin().is_terminal() {
-        let why =
-            "the relay sends you a code first: add --send-code-to with your e-mail address or phone number";
+        let why = "this relay requires a verification code: add --send-code-to with your e-mail address or phone number";
         return Err(Failure::new(Exit::Refused, PROOF_REQUIRED, why));
     }
     let what = match channels {
@@ -163,16 +165,16 @@ pub(super) async fn ask_address(channels: &[String]) -> Result<String, Failure> 
         [only] if only == "phone" => "phone number, with + and the country code",
         _ => "e-mail address or phone number",
     };
-    input::answer(&format!("The relay sends you a code first.\nYour {what}: ")).await
+    input::answer(&format!("This relay requires a verification code.\nYour {what}: ")).await
 }
 
 /// Asks for the code that the relay has sent.
 pub(super) async fn ask_code(address: &str) -> Result<String, Failure> {
     if !std::io::stdin().is_terminal() {
-        let why = format!("a code is on its way to {address}: run the command again with --code CODE");
+        let why = format!("a code is being sent to {address}: run the command again with --code CODE");
         return Err(Failure::new(Exit::Refused, PROOF_REQUIRED, why));
     }
-    input::answer(&format!("The code that arrives at {address}: ")).await
+    input::answer(&format!("Enter the code that was sent to {address}: ")).await
 }
 
 /// Returns whether a code was wrong, and the relay allows another try.
@@ -182,7 +184,8 @@ pub(super) fn may_retype(failure: &Failure) -> bool {
 
 pub(super) fn show_sign_in(url: &str, code: &str) {
     tell(&format!(
-        "The relay is for people of an organisation. Sign in there with any browser:\n\n    {}\n\nEnter the code {} there.",
+        "This relay is for members of an organisation. Open this page in any browser to sign \
+         in:\n\n    {}\n\nEnter the code {} there.",
         posthouse_client::legible_line(url),
         posthouse_client::legible_line(code)
     ));

@@ -44,7 +44,7 @@ pub(crate) async fn run(
     let TypedText { text, is_literal, lines, reply_to, no_preview } = typed;
     let is_stdin = text == "-" && !is_literal;
     if lines && !is_stdin {
-        return Err(Failure::usage("usage", "--lines reads standard input: write - in place of the text"));
+        return Err(Failure::usage("usage", "--lines reads standard input: use - in place of the text"));
     }
     let mut stdin = BufReader::with_capacity(input::READ_AHEAD, tokio::io::stdin());
     if lines {
@@ -52,7 +52,10 @@ pub(crate) async fn run(
     }
     let text = if is_stdin { input::whole(&mut stdin).await? } else { text.to_owned() };
     if text.trim().is_empty() {
-        return Err(Failure::usage("empty-text", "there is nothing to send: write a text, or - to read one"));
+        return Err(Failure::usage(
+            "empty-text",
+            "there is nothing to send: give a text, or - to read it from standard input",
+        ));
     }
     let send =
         MessageCommand::send(to.to_owned(), vec![text]).replying_to(reply_to).with_preview(!no_preview);

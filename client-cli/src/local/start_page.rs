@@ -16,19 +16,19 @@ use crate::vault::Vault;
 
 /// First commands of somebody with an account.
 const COMMANDS: &str = "
-  posthouse chat                              all chats on the full screen
-  posthouse send bob@b.example Hello          write to somebody
-  posthouse inbox                             read what is new
-  posthouse room create Hiking bob@b.example  start a group
-  posthouse --help                            all commands";
+  posthouse chat                              open the full-screen chat
+  posthouse send bob@b.example Hello          send a message
+  posthouse inbox                             read new messages
+  posthouse room create Hiking bob@b.example  create a group
+  posthouse --help                            list all commands";
 
 /// First commands of somebody without an account.
 const BEGIN: &str = "You have no account on this machine yet.
 
   posthouse register alice@a.example          create an account at the relay a.example
-  posthouse link alice@a.example              use the account of another device here, too
-  posthouse recover alice@a.example           return to an account with its 24 words
-  posthouse --help                            all commands";
+  posthouse link alice@a.example              link this device to an existing account
+  posthouse recover alice@a.example           recover an account with its recovery phrase
+  posthouse --help                            list all commands";
 
 /// Shows the page. Nothing is asked, and the relay is not needed.
 ///
@@ -42,7 +42,7 @@ pub(crate) async fn run(global: &GlobalOptions, output: &mut Output) -> Result<(
     let about = match news(global, &profile).await {
         Ok(about) => about,
         Err(failure) if failure.code == LOCKED => {
-            "Your vault is locked: the next command asks for its passphrase.".to_owned()
+            "Your vault is locked: the next command will ask for its passphrase.".to_owned()
         }
         Err(failure) => failure.message,
     };
@@ -90,8 +90,9 @@ async fn news(global: &GlobalOptions, profile: &Profile) -> Result<String, Failu
     }
     match &asking[..] {
         [] => {}
-        [one] => sentences.push(format!("{one} asks to talk: `posthouse accept {one}`.")),
-        _ => sentences.push(format!("{} people ask to talk: `posthouse requests`.", asking.len())),
+        [one] => sentences.push(format!("{one} sent you a message request: `posthouse accept {one}`.")),
+        _ => sentences
+            .push(format!("{} people sent you message requests: `posthouse requests`.", asking.len())),
     }
     Ok(sentences.join(" "))
 }

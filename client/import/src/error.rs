@@ -18,12 +18,14 @@ pub enum ExportError {
     Empty,
     /// A file of no known format, with its first line.
     #[error(
-        "it begins with {0:?}, unlike the exports of WhatsApp, Telegram, Signal, Element and Slack: choose the whole export, unchanged"
+        "it begins with {0:?}, so it is not a WhatsApp, Telegram, Signal, Element or Slack export: choose \
+         the complete, unmodified export"
     )]
     Unknown(String),
     /// A zip or a folder without an export.
     #[error(
-        "it contains no export of WhatsApp, Telegram, Signal, Element or Slack: choose the file or folder that the program made"
+        "it contains no WhatsApp, Telegram, Signal, Element or Slack export: choose the file or folder \
+         that the messenger created"
     )]
     NoneInside,
     /// An export for people to read.
@@ -36,20 +38,23 @@ pub enum ExportError {
     #[error("none of its messages can be read: {0}")]
     NothingUnderstood(Problem),
     /// The user must choose [`Options::dates`](crate::Options::dates).
-    #[error("its dates can be read in several ways: say which part of a date comes first")]
+    #[error("its dates can be read in several ways: specify whether the day, month or year comes first")]
     AmbiguousDates(Vec<DateReading>),
     /// The list of files in a zip cannot be read.
-    #[error("the zip is cut off or damaged: copy or export it again")]
+    #[error("the zip file is truncated or damaged: copy or export it again")]
     DamagedZip,
     /// A zip that needs another program.
-    #[error("the zip has a password or an unusual compression: unpack it, and import the folder")]
+    #[error(
+        "the zip file has a password or uses an unsupported compression method: unpack it, and import the folder"
+    )]
     UnsupportedZip,
     /// A large zip in a zip, or one that lies deeper.
-    #[error("it contains another zip: unpack it, and import that one")]
+    #[error("it contains another zip file: unpack it, and import the inner zip file")]
     Nested,
     /// A zip that unpacks to too much.
     #[error(
-        "the zip unpacks to more than {MAX_EXPANSION} times its size: if you trust it, unpack it, and import the folder"
+        "the zip file unpacks to more than {MAX_EXPANSION} times its size: if you trust it, unpack it, and \
+         import the folder"
     )]
     Expansion,
     /// A limit is exceeded.

@@ -7,9 +7,9 @@ use jiff::tz::TimeZone;
 /// How times are read.
 #[derive(Debug, Clone)]
 pub struct Options {
-    /// The order in dates that can be read in several ways.
+    /// The order of day, month and year in ambiguous dates.
     pub dates: Option<DateOrder>,
-    /// The zone of times that name none.
+    /// The time zone for times that do not specify one.
     pub zone: TimeZone,
     /// The current time. A date in the future is misread.
     pub now: Timestamp,

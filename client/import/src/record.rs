@@ -199,17 +199,17 @@ pub struct Problem {
 #[non_exhaustive]
 pub enum Cause {
     /// It is no message, or of an unknown kind.
-    #[error("this is no message of a known kind")]
+    #[error("this is not a known kind of message")]
     Unknown,
     /// It has no valid time.
     #[error("the date is missing or impossible")]
     Time,
     /// A word beside the time is unknown. The messages are read nevertheless.
-    #[error("a word beside the time is unknown, so such times may be wrong by 12 hours")]
+    #[error("a word next to the time was not recognised, so such times may be wrong by 12 hours")]
     HalfOfDay,
     /// A message has many lines that look like messages. It is read as one.
     #[error(
-        "many lines in this message have dates of another form: if exports were joined, import them one by one"
+        "many lines in this message have dates in another format: if several exports were joined, import them one by one"
     )]
     Joined,
     /// It is not in UTF-8.
@@ -222,10 +222,10 @@ pub enum Cause {
     #[error("this is not valid JSON")]
     Syntax,
     /// The rest of the file cannot be read.
-    #[error("the file is cut off or damaged here, and the rest is missing")]
+    #[error("the file is truncated or damaged here, and the rest is missing")]
     CutOff,
     /// A file in a zip has a path such as `../a`.
-    #[error("this file is left out, because its path leads out of the export")]
+    #[error("this file was skipped because its path points outside the export")]
     Outside,
 }
 

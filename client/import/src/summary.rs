@@ -41,7 +41,7 @@ pub struct ChatSummary {
     pub last: Option<Timestamp>,
     /// Number of files that are there.
     pub files: u64,
-    /// Their size, bytes.
+    /// Their size, in bytes.
     pub bytes: u64,
     /// Number of files that are not there, and of other content that the export has left out.
     pub missing_files: u64,

@@ -26,8 +26,8 @@ pub enum PrepareError {
     },
     /// The picture has too many pixels.
     #[error(
-        "cannot convert the picture, because {width} × {height} pixels are too many: make it smaller, or \
-         send it as a file instead"
+        "cannot convert the picture because it is too large ({width} × {height} pixels): make it smaller, \
+         or send it as a file instead"
     )]
     PictureTooLarge {
         /// Width, pixels.
@@ -36,10 +36,10 @@ pub enum PrepareError {
         height: u32,
     },
     /// The picture or video may tell where it was made, and that cannot be removed.
-    #[error("it may tell where it was made, and that cannot be removed from it")]
+    #[error("it may contain location data that cannot be removed")]
     MayTellPlace,
     /// No recognizable picture is as small as wanted.
-    #[error("cannot make the picture as small as {max_bytes} bytes: use a picture with fewer details")]
+    #[error("cannot reduce the picture to {max_bytes} bytes: use a picture with less detail")]
     PreviewTooLarge {
         /// Maximum length that was wanted, bytes.
         max_bytes: usize,

@@ -26,7 +26,7 @@ pub struct About {
     pub width: Option<u32>,
     /// Height as displayed, pixels.
     pub height: Option<u32>,
-    /// Duration, milliseconds.
+    /// Duration, in milliseconds.
     pub duration_ms: Option<u64>,
     /// Blurred picture of about 25 bytes: a `ThumbHash`.
     pub thumbhash: Option<Vec<u8>>,
@@ -49,7 +49,7 @@ impl fmt::Display for Note {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::SubtitlesRemoved => f.write_str(
-                "it is sent without subtitles and chapters, because cameras write their place there",
+                "it is sent without subtitles and chapters, because cameras store location data in them",
             ),
         }
     }

@@ -94,7 +94,7 @@ impl Read for Conversion {
                 Ok(part) => self.part = io::Cursor::new(part),
                 Err(RecvTimeoutError::Disconnected) => return Ok(0),
                 Err(RecvTimeoutError::Timeout) => {
-                    return Err(io::Error::new(io::ErrorKind::TimedOut, "the conversion takes too long"));
+                    return Err(io::Error::new(io::ErrorKind::TimedOut, "the conversion took too long"));
                 }
             }
         }

@@ -105,7 +105,7 @@ async fn run_locally(
         Err(_) => Err(Failure::new(
             Exit::Other,
             "internal",
-            "the command stopped unexpectedly; the vault is as it was",
+            "the command stopped unexpectedly; the vault is unchanged",
         )),
     }
 }
@@ -136,7 +136,7 @@ pub(crate) async fn forward(
     request: &TimedRequest,
     output: &OutputSender,
 ) -> Result<(), Failure> {
-    let broken = |error: std::io::Error| listener_gone(&format!("went away in the middle: {error}"));
+    let broken = |error: std::io::Error| listener_gone(&format!("disconnected during the command: {error}"));
     let lent = request.request.streams();
     let sizes = lent.iter().map(|stream| stream.content().size()).collect::<Result<_, _>>();
     let sizes =
@@ -176,15 +176,14 @@ pub(crate) async fn forward(
                 return Err(other_version());
             }
             Some(Reply::Failed(failure)) => return Err(failure),
-            None => return Err(listener_gone("ended before it was done with this")),
+            None => return Err(listener_gone("ended before the command finished")),
         }
     }
 }
 
 /// Returns the failure for a `listen` that does not understand a request, or whose answer is not understood.
 fn other_version() -> Failure {
-    let message =
-        "another version of Posthouse has the vault open, as `listen`, `chat` or the window: restart it";
+    let message = "another version of Posthouse has the vault open (`listen`, `chat` or the desktop app): restart that program";
     Failure::usage("malformed", message)
 }
 
@@ -211,7 +210,7 @@ mod tests {
                 TimedRequest::new(Request::Person(PersonCommand::Whoami { link: false }), Duration::ZERO);
             let (output, _items) = OutputSender::channel();
             let failure = forward(&mut BufReader::new(ours), &request, &output).await.unwrap_err();
-            assert!(failure.message.ends_with("restart it"), "{failure}");
+            assert!(failure.message.ends_with("restart that program"), "{failure}");
         }
     }
 }

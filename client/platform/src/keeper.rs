@@ -36,7 +36,7 @@ async fn run_remotely(
 ) -> Result<(), Failure> {
     let connected =
         system::connect(profile).await.map_err(|error| listener_gone(&format!("failed: {error}")))?;
-    let stream = connected.ok_or_else(|| listener_gone("is not there any more"))?;
+    let stream = connected.ok_or_else(|| listener_gone("has ended"))?;
     forward(&mut BufReader::new(stream), request, output).await
 }
 

@@ -43,7 +43,7 @@ impl Platform for Native {
             tokio::task::spawn_blocking(move || runtime.block_on(Box::pin(keeper.run(no_passphrase))));
         Box::pin(async {
             thread.await.unwrap_or_else(|_| {
-                Err(Failure::new(Exit::Other, "internal", "the vault closed unexpectedly: start again"))
+                Err(Failure::new(Exit::Other, "internal", "the vault closed unexpectedly: restart Posthouse"))
             })
         })
     }

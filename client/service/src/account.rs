@@ -34,13 +34,13 @@ const WITHOUT_ACCOUNT: [&str; 3] = ["no-vault", "not-registered", "not-enrolled"
 /// A passphrase that a person has typed. Without one, or with an empty one, the default unlocks the vault.
 pub(crate) type Passphrase = Option<Zeroizing<String>>;
 
-/// How far a profile is on its way to an open vault.
+/// The setup state of a profile.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, ToSchema)]
 #[serde(rename_all = "kebab-case")]
 pub enum Phase {
     /// The profile has no vault.
     New,
-    /// The account is registered, and the person has to note its 24 words.
+    /// The account is registered, and the user has to write down its recovery phrase.
     Words,
     /// This device is being linked.
     Link,
@@ -55,7 +55,7 @@ pub enum Phase {
 pub struct AccountStatus {
     /// How far the profile is.
     pub phase: Phase,
-    /// Why the vault did not open the last time, or has closed by itself.
+    /// Why the vault failed to open last time, or closed unexpectedly.
     pub why: Option<ClosedReason>,
 }
 
@@ -255,7 +255,9 @@ impl Account {
         let _pending = self.0.pending.lock().await;
         match &*self.0.unnoted.lock() {
             Some((account, _)) => Ok(account.words()),
-            None => Err(Failure::usage("no-words", "the words are shown only once, after the registration")),
+            None => {
+                Err(Failure::usage("no-words", "the recovery phrase is shown only once, after registration"))
+            }
         }
     }
 
@@ -414,7 +416,7 @@ impl Account {
         self.link_cancel().await?;
         let pending = self.0.pending.lock().await;
         if self.is_open() || self.shows_words() {
-            let message = "this profile has an account already: use another profile";
+            let message = "this profile already has an account: use another profile";
             return Err(Failure::new(Exit::Vault, "already-registered", message));
         }
         self.discard_unfinished(Some(&attempt)).await?;
@@ -448,7 +450,7 @@ impl Account {
     async fn unlock_by(&self, unlock: Unlock) -> Result<(), Failure> {
         let pending = self.0.pending.lock().await;
         if pending.is_some() || self.shows_words() {
-            let message = "the first run is not finished: note the words, or end the linking";
+            let message = "setup is not finished: write down the recovery phrase, or finish linking";
             return Err(Failure::new(Exit::Vault, "vault-busy", message));
         }
         if self.is_open() { Ok(()) } else { self.open(unlock).await }
@@ -499,5 +501,5 @@ impl Account {
 }
 
 fn no_link() -> Failure {
-    Failure::usage("no-link", "no linking is in progress: begin again")
+    Failure::usage("no-link", "no linking is in progress: start again")
 }

@@ -171,7 +171,7 @@ impl NewAccount {
 pub struct LinkOffer {
     /// The code to type.
     pub code: String,
-    /// The content of its QR code.
+    /// The content of the QR code.
     pub scan: String,
 }
 

@@ -75,7 +75,7 @@ impl Failure {
 
     /// Returns the failure for output whose reader has closed it. It is not reported.
     pub fn pipe_closed() -> Self {
-        Self::new(Exit::Other, "pipe-closed", "nobody reads the output any more")
+        Self::new(Exit::Other, "pipe-closed", "the output was closed")
     }
 
     /// Returns whether this is [`Self::pipe_closed`].
@@ -89,7 +89,7 @@ impl Failure {
         if beginning.len() < legible_line(text).len() {
             beginning.push('…');
         }
-        let behind = if behind == 0 { String::new() } else { format!(", nor {behind} behind it") };
+        let behind = if behind == 0 { String::new() } else { format!(", nor were the {behind} after it") };
         Self { message: format!("\"{beginning}\" was not stored{behind}: {}", self.message), ..self }
     }
 
@@ -185,7 +185,7 @@ mod tests {
         let long = full().at_text(&"é".repeat(50), 3).message;
         assert_eq!(
             long,
-            format!("\"{}…\" was not stored, nor 3 behind it: the disk is full", "é".repeat(40))
+            format!("\"{}…\" was not stored, nor were the 3 after it: the disk is full", "é".repeat(40))
         );
     }
 }

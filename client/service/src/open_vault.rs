@@ -134,7 +134,7 @@ pub(crate) async fn last_line(
 
 /// Returns the failure of a command whose vault was closed while it ran.
 pub(crate) fn interrupted() -> Failure {
-    Failure::new(Exit::Interrupted, "interrupted", "the vault was closed before this was done")
+    Failure::new(Exit::Interrupted, "interrupted", "the vault was closed before the command finished")
 }
 
 #[cfg(test)]

@@ -112,7 +112,7 @@ impl LiveVault {
         match self.sync.await {
             Ok(ended) => Ok(ended?),
             Err(_) => {
-                Err(Failure::new(Exit::Other, "internal", "the live sync stopped unexpectedly: start again"))
+                Err(Failure::new(Exit::Other, "internal", "syncing stopped unexpectedly: restart Posthouse"))
             }
         }
     }

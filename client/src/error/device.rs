@@ -7,12 +7,12 @@ use posthouse_spec::client::linking::BadLinkCode;
 #[derive(Debug, thiserror::Error)]
 pub enum DeviceFault {
     /// The text is not the code of a new device.
-    #[error("this is not the code of a new device: {0}. The new device shows it after `posthouse link`")]
+    #[error("this is not a valid link code: {0}. Run `posthouse link` on the new device to get one")]
     BadCode(#[from] BadLinkCode),
     /// Another party answered in place of the other device.
     #[error(
-        "another party answered in place of the other device: nothing was linked. Start again on \
-         the new device, and use another network if this happens again"
+        "someone else responded in place of the other device: nothing was linked. Start again on the new \
+         device, and use another network if this happens again"
     )]
     Impostor,
     /// The user did not confirm the numbers.
@@ -28,32 +28,31 @@ pub enum DeviceFault {
     )]
     Unreadable(String),
     /// No registration was begun in the profile.
-    #[error("no registration was begun in this profile: run `register` first")]
+    #[error("no registration was started in this profile: run `register` first")]
     NothingBegun,
     /// The device has not been added to its account yet.
     #[error(
-        "this device is not in the account of {0} yet: run `link {0}` again to continue with the \
-         same device, or `recover {0}`"
+        "this device is not linked to {0} yet: run `link {0}` again to continue with the same device, or `recover {0}`"
     )]
     Unfinished(Alias),
     /// The device was revoked.
     #[error(
-        "this device was revoked, so {0} cannot send or receive here: link it again from another \
-         device with `link {0}`, or with the 24 words and `recover {0}`. Reading, search and \
-         export work"
+        "this device was revoked, so {0} cannot send or receive here: link it again from another device \
+         with `link {0}`, or run `recover {0}` with your recovery phrase. You can still read, search and \
+         export"
     )]
     Revoked(Alias),
     /// The account was deleted.
     #[error(
-        "the account {0} was deleted: nothing can be sent or received here any more. Reading, \
-         search and export work; for another account use another --profile"
+        "the account {0} was deleted: nothing can be sent or received here any more. You can still read, \
+         search and export; for another account, use another --profile"
     )]
     Deleted(Alias),
     /// The vault is an older copy of itself.
     #[error(
-        "this vault is an older copy of itself, and its keys were used since, so nothing was sent. \
-         The next command that reaches the relay enrols it as a new device of {0}, and waiting \
-         messages are sent after that. Keep using this profile instead of copying it again"
+        "this vault is an outdated copy whose keys have been used since it was made, so nothing was sent. \
+         The next command that reaches the relay will add it as a new device of {0}, and then send any \
+         waiting messages. Keep using this profile instead of copying it again"
     )]
     RolledBack(Alias),
     /// No device has this name or id.
@@ -64,20 +63,17 @@ pub enum DeviceFault {
     Ambiguous(String),
     /// Revoking another device requires the recovery code.
     #[error(
-        "revoking another device needs the 24 words of the recovery code, so that a thief cannot \
-         lock you out: enter them"
+        "revoking another device requires the recovery phrase, so that a thief cannot lock you out: enter its 24 words"
     )]
     WordsNeeded,
     /// Deleting the account requires the recovery code.
     #[error(
-        "deleting the account needs the 24 words of the recovery code, so that a thief cannot do \
-         it: enter them"
+        "deleting the account requires the recovery phrase, so that a thief cannot do it: enter its 24 words"
     )]
     WordsToDelete,
     /// The account has no other device.
     #[error(
-        "this is the only device of the account: link another one first, or nobody can read new \
-         messages"
+        "this is the account's only device: link another device first, or you will not be able to read new messages"
     )]
     Last,
     /// The name is empty or too long. Contains the maximum length, bytes.

@@ -14,7 +14,9 @@ pub enum FileFault {
         why: String,
     },
     /// This is a folder.
-    #[error("{name} is a folder: send its files, or pack it first, as with `zip -r {name}.zip {name}`")]
+    #[error(
+        "{name} is a folder: send the files in it, or pack it first, for example with `zip -r {name}.zip {name}`"
+    )]
     Folder {
         /// Name of the folder.
         name: String,
@@ -32,7 +34,7 @@ pub enum FileFault {
         name: String,
     },
     /// Too many files for one message.
-    #[error("one message has at most {limit} files: send the others with another one")]
+    #[error("a message can have at most {limit} files: send the rest in another message")]
     TooMany {
         /// The maximum.
         limit: usize,
@@ -48,7 +50,7 @@ pub enum FileFault {
     /// The picture or video may tell where it was made, and that cannot be removed. Only
     /// [`Treatment::Original`](crate::Treatment::Original) sends it.
     #[error(
-        "{name} may tell where it was made, and that cannot be removed from it. Nothing was sent: convert it to JPEG or \
+        "{name} may contain location data that cannot be removed. Nothing was sent: convert it to JPEG or \
          MP4, or send it alone and unchanged"
     )]
     MayTellPlace {
@@ -56,7 +58,7 @@ pub enum FileFault {
         name: String,
     },
     /// The caption is too long.
-    #[error("the text is too long for a message with files: send it as a message of its own")]
+    #[error("the text is too long for a message with files: send it as a separate message")]
     CaptionTooLong,
     /// The message has no such file.
     #[error("message {local} has no file {number}: see its files in `history`")]
@@ -68,7 +70,7 @@ pub enum FileFault {
     },
     /// No relay has the file, and it is not on this device.
     #[error(
-        "no relay has {name} any more, and nobody has uploaded it again yet: try later, or ask the sender"
+        "no relay has {name} any more, and no one has uploaded it again yet: try later, or ask the sender"
     )]
     Gone {
         /// Name of the file.
@@ -81,7 +83,7 @@ pub enum FileFault {
         name: String,
     },
     /// There is a file of this name.
-    #[error("there is a file {0} already: choose another name")]
+    #[error("the file {0} already exists: choose another name")]
     Exists(PathBuf),
     /// The file cannot be written.
     #[error("cannot write {path}: {why}")]

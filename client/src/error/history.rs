@@ -20,7 +20,7 @@ pub enum HistoryError {
     #[error("cannot search for this: {0}. Enter one or more words, or parts of them")]
     BadSearch(String),
     /// The number of days is out of range.
-    #[error("cannot keep messages for {days} days: use 1 to {limit}, or switch the deletion off")]
+    #[error("cannot keep messages for {days} days: use 1 to {limit}, or turn automatic deletion off")]
     BadRetention {
         /// Given number of days.
         days: u64,
@@ -42,8 +42,8 @@ pub enum HistoryError {
     },
     /// An import file contains invalid lines.
     #[error(
-        "cannot import {path}, and nothing was changed: {}. Fix or remove these lines, or skip \
-         them with --skip-bad. Of another program's export, import the whole folder or zip",
+        "cannot import {path}, and nothing was changed: {}. Fix or remove these lines, or skip them with \
+         --skip-bad. If this is another messenger's export, import the whole folder or zip file",
         list_lines(lines, *count)
     )]
     BadImport {
@@ -64,24 +64,20 @@ pub enum HistoryError {
     },
     /// The vault was restored from a backup, and its device is not enrolled.
     #[error(
-        "history restored; this device is not enrolled yet, so {0} cannot send or receive here: \
-         enrol it with `recover {0}` and the 24 words, or with `link {0}` from another device of \
-         the account. Reading, search and export work"
+        "history restored; this device is not linked to the account yet, so {0} cannot send or receive \
+         here: run `recover {0}` with your recovery phrase, or run `link {0}` and confirm on another of \
+         your devices. You can already read, search and export"
     )]
     NotEnrolled(Alias),
     /// The vault does not have the public key for which backups are encrypted.
-    #[error(
-        "this vault does not know the backup key of its account: enter the 24 words of the \
-         recovery code once"
-    )]
+    #[error("this vault does not have the account's backup key: enter your recovery phrase (24 words) once")]
     NoBackupKey,
     /// The text is not a recovery code, or it is that of another account.
     #[error("{0}")]
     Words(String),
     /// The path of the new backup belongs to another file.
     #[error(
-        "{0} exists and is not a backup of this account, so it is not overwritten: use another \
-         path"
+        "{0} exists and is not a backup of this account, so it will not be overwritten: use another path"
     )]
     NotOurs(PathBuf),
     /// The file is not a backup.
@@ -105,8 +101,9 @@ pub enum HistoryError {
     },
     /// The backup is damaged behind its history, where the files are.
     #[error(
-        "the backup {path} is damaged among its files: {why}. A restore brings back all messages, but \
-         only the files before the damage; make a new backup, or use another copy of the file"
+        "some attachments in the backup {path} are damaged: {why}. Restoring it brings back all messages, \
+         but only the files stored before the damaged part; create a new backup, or use another copy of \
+         the file"
     )]
     FilesDamaged {
         /// Path of the file.
@@ -116,12 +113,12 @@ pub enum HistoryError {
     },
     /// The vault's key does not decrypt the backup.
     #[error(
-        "this vault's key does not decrypt the backup {0}: another vault wrote it. Enter the 24 \
-         words instead, with --words"
+        "this vault's key does not decrypt the backup {0}, because another vault wrote it. Add --words and \
+         enter your recovery phrase instead"
     )]
     OtherVault(PathBuf),
     /// The profile already has a vault.
-    #[error("this profile already has a vault, which is not overwritten: use another --profile")]
+    #[error("this profile already has a vault, which will not be overwritten: use another --profile")]
     HasVault,
 }
 

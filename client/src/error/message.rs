@@ -13,19 +13,19 @@ pub enum MarkFault {
     #[error("message {0} has no text, or it was deleted: choose another one")]
     NoText(u64),
     /// The message has a view-once file, which must not be forwarded.
-    #[error("message {0} is to be seen once, so it cannot be forwarded: ask its author to send it")]
+    #[error("message {0} is a view-once message, so it cannot be forwarded: ask its author to send it")]
     ViewOnce(u64),
     /// Only a failed message can be sent again.
     #[error("message {0} has not failed: `history` shows which messages have")]
     NotFailed(u64),
     /// The message has another author.
     #[error(
-        "message {0} has another author, and only the author (or an admin of the room) can do \
-         this: `delete --here` removes it from your own history"
+        "message {0} was written by someone else, and only the author (or a group admin) can do this: use \
+         `delete --here` to remove it from your own history"
     )]
     NotYours(u64),
     /// A message in an abuse report has another author than the reported account.
-    #[error("message {0} is not from {1}: choose one that they wrote")]
+    #[error("message {0} is not from {1}: choose a message that they wrote")]
     NotTheirs(u64, Alias),
     /// The text is not a valid reaction.
     #[error("a reaction is one emoji or one short word, of at most {MAX_REACTION} bytes")]

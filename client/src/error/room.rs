@@ -10,7 +10,7 @@ pub enum RoomFault {
     #[error("there is no group {0} in this vault: see `rooms`")]
     Unknown(RoomId),
     /// The room is closed for this device.
-    #[error("nothing can be sent or changed in this room: {reason}")]
+    #[error("nothing can be sent or changed in this chat: {reason}")]
     Over {
         /// State of the room.
         state: &'static str,
@@ -18,10 +18,10 @@ pub enum RoomFault {
         reason: String,
     },
     /// The account is not a member.
-    #[error("{0} is not in the room: see its members")]
+    #[error("{0} is not in the group: check the member list")]
     NotInRoom(String),
     /// The role of this account does not permit the action.
-    #[error("only {least}s of the room may {doing}, and this account is {role} there: ask one of them")]
+    #[error("only {least}s of the group may {doing}, and your role is {role}: ask one of them")]
     NotAllowed {
         /// Action that was tried.
         doing: &'static str,
@@ -31,7 +31,7 @@ pub enum RoomFault {
         role: Role,
     },
     /// The last owner cannot leave the room.
-    #[error("you are the room's last owner: make another member an owner first, and then leave")]
+    #[error("you are the group's last owner: make another member an owner before you leave")]
     LastOwner,
     /// This account is the last owner of these rooms and cannot leave them.
     #[error(
@@ -40,7 +40,7 @@ pub enum RoomFault {
     )]
     LastOwnerOf(String),
     /// The name, description or picture is too long.
-    #[error("the {what} has {len} bytes and a room takes at most {limit}: make it shorter")]
+    #[error("the {what} is {len} bytes long, but the limit for a group is {limit}: make it shorter")]
     InfoTooLong {
         /// Name of the field.
         what: &'static str,
@@ -50,10 +50,10 @@ pub enum RoomFault {
         limit: usize,
     },
     /// A room of this kind cannot be created directly.
-    #[error("cannot create a room of the kind {0}: create a group or an announcement room")]
+    #[error("cannot create a chat of the kind {0}: create a group or an announcement group")]
     NotAGroup(RoomKind),
     /// The policy change contains no change.
-    #[error("a change of the permissions needs at least one of write, add and change")]
+    #[error("to change the permissions, give at least one of write, add and change")]
     EmptyPolicy,
 }
 

@@ -6,19 +6,21 @@ use std::path::PathBuf;
 #[derive(Debug, thiserror::Error)]
 pub enum VaultError {
     /// The profile has no vault.
-    #[error("there is no vault in {0}: run `register` first, or name another --profile")]
+    #[error("there is no vault in {0}: run `register` first, or use another --profile")]
     Missing(PathBuf),
     /// The header exists, but the database does not.
     #[error(
-        "the vault's database {0} is missing, though its key is there: restore it from a backup; \
-         only if the registration was never completed, run `register` again"
+        "the vault's database {0} is missing, but its key exists: restore the database from a backup. Run \
+         `register` again only if the registration was never completed"
     )]
     DatabaseMissing(PathBuf),
     /// The profile already has a vault.
-    #[error("there is a vault in {0} already")]
+    #[error("there is already a vault in {0}")]
     Exists(PathBuf),
     /// Another process holds the lock of the vault.
-    #[error("another process owns the vault in {0}: stop it (a running `listen`, perhaps) and try again")]
+    #[error(
+        "another process has the vault in {0} open: stop that process (it may be a running `listen`) and try again"
+    )]
     Busy(PathBuf),
     /// The operating system's keyring is unavailable.
     #[error(
@@ -29,7 +31,7 @@ pub enum VaultError {
     #[error("the keyring holds no key for this vault ({0}): unlock the keyring, or restore its entry `{1}`")]
     KeyringEntry(String, String),
     /// The vault was created with another unlock method.
-    #[error("this vault is unlocked with {0}, not with what was given")]
+    #[error("this vault must be unlocked with {0}, but you used another method")]
     OtherUnlock(&'static str),
     /// The passphrase is wrong.
     #[error("the passphrase is wrong: nothing was changed, try again")]
@@ -58,8 +60,8 @@ pub enum VaultError {
     },
     /// The header is damaged.
     #[error(
-        "the vault's header {path} is damaged ({why}): restore this file from a backup; the \
-         messages are still in the vault, and nothing was changed"
+        "the vault's header {path} is damaged ({why}): restore this file from a backup. The messages are \
+         still in the vault, and nothing was changed"
     )]
     HeaderDamaged {
         /// Path of the file.
@@ -69,9 +71,9 @@ pub enum VaultError {
     },
     /// The database is damaged.
     #[error(
-        "the vault {path} is damaged, or its disk cannot be read ({why}): check the system's log \
-         for disk errors, and try again; if the error stays, restore the folder from a backup; \
-         nothing was changed"
+        "the vault {path} is damaged, or its disk cannot be read ({why}): check the system log for disk \
+         errors, and try again. If the error persists, restore the folder from a backup; nothing was \
+         changed"
     )]
     Damaged {
         /// Path of the file.
@@ -81,9 +83,8 @@ pub enum VaultError {
     },
     /// A page of the database is damaged.
     #[error(
-        "the vault is damaged, or its disk cannot be read ({0}): check the system's log for disk \
-         errors, and try again; if the error stays, restore the folder from a backup; nothing was \
-         changed"
+        "the vault is damaged, or its disk cannot be read ({0}): check the system log for disk errors, and \
+         try again. If the error persists, restore the folder from a backup; nothing was changed"
     )]
     DamagedPage(String),
     /// A newer version wrote the vault.
@@ -96,9 +97,7 @@ pub enum VaultError {
         path: PathBuf,
     },
     /// The SQLite library of this build does not encrypt.
-    #[error(
-        "this build has no encryption for the vault, so it will not open one: use a build with SQLCipher"
-    )]
+    #[error("this build cannot encrypt vaults, so it will not open one: use a build with SQLCipher")]
     NotEncrypted,
     /// A file cannot be read or written.
     #[error("cannot {doing} {path}: {source}")]

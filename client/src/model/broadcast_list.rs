@@ -14,7 +14,7 @@ pub(crate) const MAX_PEOPLE: usize = 256;
 /// People who get the same message, each in a direct chat.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct BroadcastList {
-    /// Name of the list, known to this account's devices only.
+    /// Name of the list. Only this account's devices know it.
     #[serde(rename = "list")]
     pub name: String,
     /// Recipients.
@@ -28,10 +28,10 @@ pub enum ListFault {
     #[error("there is no list `{0}` in this vault: see `list show`")]
     Unknown(String),
     /// A list of this name already exists.
-    #[error("there is a list `{0}` already: add people to it, or use another name")]
+    #[error("a list called `{0}` already exists: add people to it, or use another name")]
     Taken(String),
     /// The name is invalid.
-    #[error("`{0}` cannot be the name of a list: write 1 to {MAX_NAME} bytes without an @")]
+    #[error("`{0}` is not a valid list name: use 1 to {MAX_NAME} bytes without an @")]
     BadName(String),
     /// The list has no recipients.
     #[error("the list `{0}` is empty: add people first")]
@@ -45,10 +45,10 @@ pub enum ListFault {
         alias: Alias,
     },
     /// The list has the maximum number of people.
-    #[error("a list has at most {MAX_PEOPLE} people: make another one for the rest")]
+    #[error("a list can have at most {MAX_PEOPLE} people: create another list for the rest")]
     Full,
     /// The vault has the maximum number of lists.
-    #[error("there are {MAX_LISTS} lists already: delete one first")]
+    #[error("you already have {MAX_LISTS} lists: delete one first")]
     TooMany,
 }
 

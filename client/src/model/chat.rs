@@ -20,7 +20,7 @@ pub struct ChatRoom {
     /// who has a draft, a pin or an unsent message before the first room.
     #[serde(default)]
     pub stands_in: bool,
-    /// Whether these are the notes to self.
+    /// Whether this is the Note to self chat.
     #[serde(default)]
     pub is_self: bool,
     /// Whether the chat is pinned to the top of the list.

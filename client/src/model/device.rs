@@ -31,7 +31,7 @@ pub struct RevokedDevice {
 pub struct Device {
     /// Id of the device.
     pub device: DeviceId,
-    /// Name that the user gave the device. It is known to this account's devices only.
+    /// Name that the user gave the device. Only this account's devices know it.
     pub name: Option<String>,
     /// True for the device of this vault.
     pub own: bool,

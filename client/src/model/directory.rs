@@ -26,7 +26,7 @@ pub struct Colleague {
     pub alias: Alias,
     /// Their account.
     pub account: AccountId,
-    /// The name that their organisation gives them. That of a partner comes with the address.
+    /// The name that their organisation gives them. For someone at a partner relay, it comes with the address.
     pub shown: Option<ShownName>,
 }
 
@@ -40,27 +40,27 @@ pub struct Team {
     pub id: TeamId,
     /// Its name.
     pub name: String,
-    /// Number of its accounts, if that is known.
+    /// Number of accounts in the team, if known.
     pub size: Option<u64>,
-    /// Why this device cannot keep a group in line with it.
+    /// Why this device cannot keep a group in sync with the team.
     pub problem: Option<String>,
     /// The code of that problem.
     pub code: Option<String>,
 }
 
-/// A group that colleagues can join, or apply to.
+/// A group that colleagues can join, or ask to join.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct OpenGroup {
     /// Its name.
     pub name: String,
-    /// Its description.
+    /// The room's description.
     pub description: String,
-    /// The owner who has listed it.
+    /// The owner who listed the group.
     pub owner: Alias,
-    /// Its invite link.
+    /// The group's invite link.
     pub link: String,
-    /// Whether that owner decides on each applicant.
+    /// Whether that owner has to approve each join request.
     pub approve: bool,
 }
 
@@ -80,14 +80,14 @@ pub struct DirectoryEntries {
     pub partners: Vec<Domain>,
 }
 
-/// What ties a group to an organisation.
+/// How a group is connected to an organisation.
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct RoomTeams {
-    /// The teams that it follows.
+    /// The teams that the group follows.
     pub teams: Vec<Team>,
-    /// Members who have left their team. They can read until an admin is online.
+    /// Members who have left their team. They can still read the group until an admin is online.
     pub leavers: Vec<PeerRef>,
-    /// Whether this device has listed it in the directory.
+    /// Whether this device has listed the group in the directory.
     pub listed: bool,
 }

@@ -39,7 +39,7 @@ pub enum Event {
     Disconnected {
         /// Reason.
         reason: String,
-        /// Delay before the next attempt, milliseconds.
+        /// Delay before the next attempt, in milliseconds.
         retry_in_ms: u64,
     },
     /// The vault contains everything that was in the mailbox when the connection was established.
@@ -73,7 +73,7 @@ pub enum Event {
     Failed {
         /// Local number of the message.
         local: u64,
-        /// Stable code of the reason.
+        /// Stable code for `reason`.
         code: String,
         /// Reason, and what to do.
         reason: String,
@@ -152,7 +152,7 @@ pub struct Notice {
 pub struct HistoryProgress {
     /// True if this device receives the history, false if it sends it.
     pub incoming: bool,
-    /// Transferred part, percent.
+    /// Percentage transferred.
     pub percent: u64,
 }
 

@@ -14,21 +14,21 @@ const SHA256: u8 = 1;
 /// A file of a message.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Attachment {
-    /// Number of the file in its message, from 1.
+    /// Number of the file in its message, starting at 1.
     pub number: u64,
-    /// Name, as the sender wrote it. Never use it as a path.
+    /// File name, as given by the sender. Never use it as a path.
     pub name: String,
     /// Media type, such as `image/jpeg`, according to the sender.
     pub media_type: String,
     /// Length, bytes.
     pub size: u64,
-    /// Width as shown, pixels.
+    /// Display width, in pixels.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub width: Option<u32>,
-    /// Height as shown, pixels.
+    /// Display height, in pixels.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub height: Option<u32>,
-    /// Duration, milliseconds.
+    /// Duration, in milliseconds.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub duration_ms: Option<u64>,
     /// Whether it is a voice message.
@@ -37,17 +37,17 @@ pub struct Attachment {
     /// Loudness of a recording over its duration: one byte for each part, from silent to loud.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub waveform: Option<Base64>,
-    /// Whether the sender wants it to be deleted after it was opened.
+    /// Whether it is a view-once file, which the sender wants deleted after it is opened.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub once: bool,
     /// Whether the message contains a preview of it.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub preview: bool,
-    /// Time until which relays keep it. Absent until it was uploaded.
+    /// Time until which relays keep the file. Absent until the file is uploaded.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub expires: Option<Millis>,
-    /// The reference to the file with its secret, encoded as in a message. Only exports have it, so that an import can download the
-    /// file.
+    /// The file reference with its secret, encoded as in a message. Only exports include it, so that an import can
+    /// download the file.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub reference: Option<Base64>,
 }

@@ -9,18 +9,18 @@ use serde::{Deserialize, Serialize};
 use crate::model::shown_name::ShownName;
 use crate::text::printable::legible_line;
 
-/// Where a message from another program comes from. Nothing proves any of it.
+/// The origin of a message that was imported from another messenger. None of this is authenticated.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Origin {
-    /// The program, such as `WhatsApp`.
+    /// The messenger, such as `WhatsApp`.
     pub program: String,
-    /// The id of its import.
+    /// The id of the import.
     pub import: String,
-    /// The name of its author there. Absent for the user, and in an event.
+    /// The author's name in that messenger. Absent for the user's own messages, and for events.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub author: Option<String>,
-    /// The `author` of the message that it answers.
+    /// The `author` of the message that it replies to.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub quoted_author: Option<String>,
 }
@@ -40,23 +40,24 @@ impl Origin {
     }
 }
 
-/// What an export of another program contains.
+/// The contents of an export from another messenger.
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct ImportPreview {
     /// The program.
     pub program: String,
-    /// The ways to read its dates, if the user has to choose one. Then all other fields are empty.
+    /// The possible readings of the export's dates, if the user has to choose one. In that case, all other fields are
+    /// empty.
     pub dates: Vec<DateChoice>,
     /// The chats that have messages.
     pub chats: Vec<ExportedChat>,
     /// The names of the authors, by their ids in the export.
     pub people: BTreeMap<String, String>,
-    /// The id of the user, if the export says it.
+    /// The id of the user, if the export specifies it.
     pub me: Option<String>,
     /// Number of lines and records that were not understood.
     pub problems: u64,
-    /// The first of them, in words.
+    /// Descriptions of the first few problems.
     pub first_problems: Vec<String>,
 }
 
@@ -88,7 +89,7 @@ pub struct DateChoice {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct ExportedChat {
-    /// Its number in this export, from 1.
+    /// The chat's number in this export, starting at 1.
     pub number: u64,
     /// Its name.
     pub name: Option<String>,
@@ -98,17 +99,18 @@ pub struct ExportedChat {
     pub first: Millis,
     /// The latest time.
     pub last: Millis,
-    /// Number of files that the export has.
+    /// Number of files that are in the export.
     pub files: u64,
-    /// Their size, bytes.
+    /// Their size, in bytes.
     pub bytes: u64,
-    /// Number of files that it lacks.
+    /// Number of files that are missing from the export.
     pub missing_files: u64,
-    /// The `key` of the chat that continues it since an earlier import. It is the default.
+    /// The `key` of the chat into which an earlier import put these messages. It is the default destination.
     pub into: Option<String>,
-    /// The `key` of a chat with the same name. It is only a proposal.
+    /// The `key` of a chat with the same name. This is only a suggestion.
     pub proposed: Option<String>,
-    /// Whether an earlier import has made it a chat of its own. In another place it would be here twice.
+    /// Whether an earlier import created a separate chat for it. Importing it into another chat would duplicate its
+    /// messages.
     pub is_here: bool,
 }
 
@@ -116,9 +118,9 @@ pub struct ExportedChat {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct ImportProgress {
-    /// Number of messages that are done.
+    /// Number of messages processed so far.
     pub done: u64,
-    /// Number of all messages. It is 0 when the import has ended.
+    /// Total number of messages. It is 0 when the import has ended.
     pub total: u64,
 }
 
@@ -148,8 +150,8 @@ pub struct PastImport {
     pub name: String,
     /// When it began.
     pub time: Millis,
-    /// Whether it has run to its end. If not, importing the export again continues it.
+    /// Whether the import finished. If not, importing the export again continues it.
     pub complete: bool,
-    /// Number of its messages on this device.
+    /// Number of messages from this import on this device.
     pub messages: u64,
 }

@@ -12,7 +12,7 @@ pub(crate) const MAX_LINKS: usize = 128;
 /// Terms of a new invite link.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub struct LinkTerms {
-    /// True if an admin decides on each applicant.
+    /// True if an admin has to approve each join request.
     pub approve: bool,
     /// Maximum number of people who can join through the link.
     pub uses: Option<u64>,
@@ -27,9 +27,9 @@ pub struct RoomLink {
     pub id: u64,
     /// The room.
     pub room: RoomId,
-    /// The link itself. Anyone who has it can follow it.
+    /// The link itself. Anyone who has it can use it.
     pub link: String,
-    /// True if an admin decides on each applicant.
+    /// True if an admin has to approve each join request.
     pub approve: bool,
     /// Maximum number of people who can join through the link.
     pub uses: Option<u64>,
@@ -58,12 +58,12 @@ pub struct Applicant {
     pub received: Millis,
 }
 
-/// State of following an invite link.
+/// State of an attempt to join through an invite link.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, EnumString, IntoStaticStr)]
 #[strum(serialize_all = "kebab-case")]
 #[serde(rename_all = "kebab-case")]
 pub enum JoinState {
-    /// The maker of the link has not answered yet.
+    /// The creator of the link has not responded yet.
     Asking,
     /// An admin has to decide.
     Waiting,
@@ -71,9 +71,9 @@ pub enum JoinState {
     Admitted,
     /// This account is a member of the room.
     Joined,
-    /// The request was refused. The reason is given separately.
+    /// The request was declined. The reason is given separately.
     Refused,
-    /// Nobody answered within the retention time of relays.
+    /// No one responded within the relays' retention time.
     Unanswered,
 }
 
@@ -98,7 +98,7 @@ impl JoinState {
 pub struct Join {
     /// The link.
     pub link: String,
-    /// Alias of the account that made the link and answers requests.
+    /// Alias of the account that created the link and handles its join requests.
     pub maker: Alias,
     /// Current state.
     pub state: JoinState,
@@ -116,16 +116,18 @@ pub struct Join {
 /// Returns an explanation of an answer, with what to do.
 pub(crate) fn explain_outcome(outcome: JoinOutcome) -> &'static str {
     match outcome {
-        JoinOutcome::Waits => "an admin of the room has to admit you",
+        JoinOutcome::Waits => "a group admin has to approve your join request",
         JoinOutcome::Admitted => "the invitation is on its way",
-        JoinOutcome::Refused => "an admin of the room has refused your request",
+        JoinOutcome::Refused => "a group admin declined your join request",
         JoinOutcome::Revoked => "the link was revoked: ask for another one",
         JoinOutcome::Expired => "the link has expired: ask for another one",
-        JoinOutcome::UsedUp => "the link has reached its limit of people: ask for another one",
-        JoinOutcome::Member => "you are in the room already",
-        JoinOutcome::Banned => "you are banned from the room",
-        JoinOutcome::Full => "the room has the maximum number of devices",
-        JoinOutcome::Closed => "the link's maker can no longer admit people: ask another admin for one",
+        JoinOutcome::UsedUp => "the link has reached its usage limit: ask for another one",
+        JoinOutcome::Member => "you are already in the group",
+        JoinOutcome::Banned => "you are banned from the group",
+        JoinOutcome::Full => "the group has reached the maximum number of devices",
+        JoinOutcome::Closed => {
+            "the person who created the link can no longer add members: ask another admin for a link"
+        }
     }
 }
 
@@ -136,25 +138,25 @@ pub enum LinkFault {
     #[error("this is not an invite link: copy all of it, from posthouse:join/ to its end")]
     BadLink,
     /// The text is not the whole link of an invitation to register.
-    #[error("this is not a whole invitation: copy all of the link, from https:// to its end")]
+    #[error("this invitation is incomplete: copy the whole link, from https:// to its end")]
     BadInvitation,
     /// The invitation to register is for another relay.
     #[error("this invitation is for {0}: choose an address that ends with @{0}")]
     OtherRelay(Domain),
     /// This account made the link.
-    #[error("this is your own link: give it to the person who should join the room")]
+    #[error("this is your own link: give it to the person who should join the group")]
     OwnLink,
     /// This account is already a member of the room.
-    #[error("you are in this group already")]
+    #[error("you are already in this group")]
     Member(RoomId),
     /// The room has no such link.
-    #[error("there is no link `{0}` to this room: see `room links`")]
+    #[error("there is no link `{0}` to this group: see `room links`")]
     Unknown(String),
     /// The person has not asked to join the room.
-    #[error("{0} has not asked to join this room: see `room applicants`")]
+    #[error("{0} has not asked to join this group: see `room applicants`")]
     NoApplicant(Alias),
     /// The vault has the maximum number of links.
-    #[error("there are {MAX_LINKS} links already: revoke one first")]
+    #[error("you already have {MAX_LINKS} invite links: revoke one first")]
     TooMany,
 }
 

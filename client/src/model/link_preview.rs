@@ -18,7 +18,7 @@ pub struct LinkPreview {
     pub url: String,
     /// The title of the page.
     pub title: String,
-    /// Its description.
+    /// The room's description.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub description: Option<String>,
     /// A small JPEG picture.

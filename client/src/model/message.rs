@@ -40,7 +40,7 @@ pub enum MessageState {
     Sealed,
     /// Outgoing: stored by the relay.
     Accepted,
-    /// Outgoing: not delivered, or not to everybody. The reason is given separately.
+    /// Outgoing: not delivered, or not to everyone. The reason is given separately.
     Failed,
     /// Incoming: decrypted.
     Received,
@@ -101,25 +101,25 @@ pub struct Message {
     /// conversation are ordered by it. Absent in exports of earlier versions.
     #[serde(default)]
     pub written: Option<Millis>,
-    /// Orders messages that were written in the same millisecond, the lowest first. If it is equal,
-    /// too, `local` decides.
+    /// Orders messages that were written in the same millisecond, lowest first. If this value is also equal, `local`
+    /// decides.
     #[serde(default)]
     pub tie_break: u64,
     /// The text. Absent if this version does not support the kind of message, or decryption failed.
     pub text: Option<String>,
     /// State.
     pub state: MessageState,
-    /// Reason why it waits, or why sending or decryption failed.
+    /// Why the message is waiting, or why sending or decryption failed.
     pub reason: Option<String>,
     /// Whether it is unread.
     pub unread: bool,
-    /// Whether it was imported from a file. Then its author and content are not authenticated.
+    /// Whether the message was imported from a file. If so, its author and content are not authenticated.
     #[serde(default)]
     pub imported: bool,
     /// Kind of entry: a text, or an event in the room.
     #[serde(default)]
     pub kind: MessageKind,
-    /// Event in the room. The text describes it in words.
+    /// Event in the room. `text` describes it as a sentence.
     #[serde(default)]
     pub news: Option<RoomEvent>,
     /// Delivery of an outgoing message. Absent if the recipients do not send receipts, and in events and
@@ -154,53 +154,55 @@ pub struct Message {
     /// Time of the last edit.
     #[serde(default)]
     pub edited: Option<Millis>,
-    /// Time at which it was deleted for everybody. Then it has no text.
+    /// Time at which the message was deleted for everyone. A deleted message has no text.
     #[serde(default)]
     pub deleted: Option<Millis>,
-    /// Whether an admin of the group has deleted it, and not its author.
+    /// Whether the message was deleted by a group admin rather than by its author.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub moderated: bool,
-    /// Whether it is pinned for everybody.
+    /// Whether the message is pinned for everyone.
     #[serde(default)]
     pub pinned: bool,
     /// Whether the user has starred it.
     #[serde(default)]
     pub starred: bool,
-    /// Seconds until it disappears after it was read, if it does.
+    /// For a disappearing message, the seconds until it disappears after it was read.
     #[serde(default)]
     pub timer: Option<u64>,
     /// Time at which it disappears, once that is known.
     #[serde(default)]
     pub expires: Option<Millis>,
-    /// Whether it was sent as a poll. Then its text is a question, with a numbered answer on each line below it.
+    /// Whether the message was sent as a poll. If so, its text is a question, followed by one numbered answer per line.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub is_poll: bool,
     /// Number of messages that reply to it directly.
     #[serde(default)]
     pub replies: u64,
-    /// Stable code of `reason`, if it has failed. Absent if an earlier version or an import has stored the failure.
+    /// Stable code for `reason`, if the message has failed. Absent if the failure was stored by an earlier version or
+    /// by an import.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub failure: Option<String>,
     /// The preview of a link in its text.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub preview: Option<LinkPreview>,
-    /// Whether its view-once files were opened. They are gone then, and so is its text.
+    /// Whether the message's view-once files were opened. If so, the files and the text are gone.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub opened: bool,
     /// The known people whom its text or its quote mentions with `@`.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub mentions: Vec<Mention>,
-    /// Display names of the people in its event, quote, reactions, votes and mentions, by account. A person whose address
-    /// is not known yet has none: call them "somebody".
+    /// Display names of the people in the message's event, quote, reactions, votes and mentions, by account. A person
+    /// whose address is not known yet has no entry: show them as "somebody".
     #[serde(default)]
     pub names: BTreeMap<AccountId, ShownName>,
-    /// In the result of a search: the name of the file by which it was found, if its text alone does not match.
+    /// In search results: the file name that matched, if the text alone does not match.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub matched_file: Option<String>,
-    /// What a system message without `news` says.
+    /// The content of a system message that has no `news`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub notice: Option<ChatNotice>,
-    /// The other program from which it was imported. Such a message has no `account`, and only this account has it.
+    /// The messenger from which the message was imported. Such a message has no `account`, and only this account has a
+    /// copy.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub origin: Option<Origin>,
 }
@@ -233,7 +235,7 @@ impl Message {
     pub(crate) fn shared_id(&self) -> Result<MessageId, ClientError> {
         if self.origin.is_some() {
             let detail =
-                "it was imported, so nobody else has it: `forward` it, or `delete --here`".to_owned();
+                "it was imported, so no one else has it: use `forward` to share it, or `delete --here` to remove it".to_owned();
             return Err(ClientError::Refused {
                 doing: format!("refer to message {}", self.local),
                 reason: Refusal::Policy,

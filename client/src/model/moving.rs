@@ -5,21 +5,21 @@ use serde::{Deserialize, Serialize};
 
 use crate::model::person::PeerRef;
 
-/// What a move of the account takes along.
+/// What moves with the account.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct MovePlan {
-    /// Whether the current relay answers.
+    /// Whether the current relay responds.
     pub relay_answers: bool,
-    /// Number of chats with one person.
+    /// Number of direct chats.
     pub chats: u64,
     /// Number of groups.
     pub groups: u64,
     /// Number of devices.
     pub devices: u64,
-    /// Number of the invite links that end, because they are in the relay's directory.
+    /// Number of invite links that will stop working, because they are in the relay's directory.
     pub links: u64,
-    /// Whether the vault is an outdated copy. Then the other devices should be revoked.
+    /// Whether the vault is an outdated copy. If so, the other devices should be revoked.
     pub is_copy: bool,
 }
 
@@ -29,9 +29,9 @@ pub struct MovePlan {
 pub struct WaitingChat {
     /// The room.
     pub room: RoomId,
-    /// Name of a group. It waits for a member to come online.
+    /// Name of a group. The group is waiting for a member to come online.
     pub name: Option<String>,
-    /// The other person of a direct chat. It waits for their relay.
+    /// The other person in a direct chat. The chat is waiting for their relay.
     pub peer: Option<Alias>,
 }
 
@@ -45,7 +45,7 @@ pub struct SuccessorOffer {
     pub hub: Domain,
 }
 
-/// What moves have left to decide in a group.
+/// Decisions that are pending in a group after a move.
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct RoomMoves {
@@ -54,14 +54,14 @@ pub struct RoomMoves {
     /// Offers that the user has declined, and can still follow.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub declined: Vec<SuccessorOffer>,
-    /// People who were removed, and whom a move of the group has brought back. Nothing is sent until an admin removes them,
-    /// or the user agrees.
+    /// People who were removed, but whom a move of the group has brought back. Nothing is sent until an admin removes
+    /// them, or the user agrees to continue.
     pub returned: Vec<PeerRef>,
-    /// Members who have moved, and wait for an admin to add their new address.
+    /// Members who have moved, and are waiting for an admin to add their new address.
     pub movers: Vec<PeerRef>,
-    /// Whether members who have moved need an admin.
+    /// Whether members who move must be readmitted by an admin.
     pub admin_readmits: bool,
-    /// The room in which a group that has moved now writes. Relays know it by this id.
+    /// The room that a moved group now uses. Relays know the group by this id.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub current_room: Option<RoomId>,
     /// Whether all owners are gone, so that moving the group makes this account its only owner.
@@ -69,7 +69,7 @@ pub struct RoomMoves {
     pub takes_over: bool,
 }
 
-/// A line in a chat about a move, a team, a loss or a relay's conduct.
+/// A system message in a chat about a move, a team, lost messages or a relay's behaviour.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(tag = "notice", rename_all = "kebab-case")]
 #[non_exhaustive]
@@ -100,7 +100,7 @@ pub enum ChatNotice {
         /// The person.
         account: AccountId,
     },
-    /// A member has moved, and waits for an admin.
+    /// A member has moved, and is waiting for an admin.
     NeedsAdmin {
         /// The member.
         account: AccountId,
@@ -109,28 +109,28 @@ pub enum ChatNotice {
     Readmission {
         /// The admin who changed it.
         account: AccountId,
-        /// Whether they need an admin now.
+        /// Whether such members must now be readmitted by an admin.
         by_admin: bool,
     },
-    /// Messages were lost on their way. The line disappears when they have come.
+    /// Messages were lost in transit. This notice disappears when they arrive.
     Missing {
         /// Their author.
         account: AccountId,
         /// Their number.
         count: u64,
     },
-    /// A relay did not show a change of an account's devices.
+    /// A relay withheld a change to an account's devices.
     Withheld {
         /// The account.
         account: AccountId,
         /// Its relay.
         relay: Domain,
     },
-    /// There are two versions of an account's list of devices.
+    /// There are two conflicting versions of an account's device list.
     Forked {
         /// The account.
         account: AccountId,
-        /// Whether the recovery code has decided between them.
+        /// Whether the conflict was resolved with the recovery phrase.
         decided: bool,
     },
     /// A relay has given one address to two accounts.
@@ -142,28 +142,28 @@ pub enum ChatNotice {
     Teams {
         /// The owner who changed them.
         account: AccountId,
-        /// Their names; empty for none.
+        /// The names of the teams; empty if the group follows none.
         teams: Vec<String>,
     },
     /// People have joined the group because they are in a team.
     JoinedWithTeam {
         /// One of them.
         account: AccountId,
-        /// Number of the others.
+        /// Number of additional people.
         others: u64,
         /// Name of the team.
         team: String,
     },
-    /// Members have left the team with which they came. An admin's device removes them.
+    /// Members have left the team through which they joined. An admin's device removes them.
     LeftTeam {
         /// One of them.
         account: AccountId,
-        /// Number of the others.
+        /// Number of additional people.
         others: u64,
         /// Name of the team.
         team: String,
     },
-    /// The group had no owner left, and a member continues it.
+    /// The group had no owner left, so a member took it over.
     Inherited {
         /// The new owner.
         account: AccountId,
@@ -175,7 +175,7 @@ pub enum ChatNotice {
         /// Start of the suspension.
         since: Millis,
     },
-    /// Messages were lost on their way, and their author cannot repeat them.
+    /// Messages were lost in transit, and their author cannot resend them.
     Unavailable {
         /// Their author.
         account: AccountId,
@@ -184,8 +184,8 @@ pub enum ChatNotice {
     },
     /// All owners of the group are gone. A member can take it over by moving it.
     Ownerless,
-    /// A plain member says that the group follows teams. This device of an owner has not heard that from an admin, so it adds and
-    /// removes nobody until the user chooses the teams.
+    /// An ordinary member says that the group follows teams, but no admin has confirmed that to this device, which
+    /// belongs to an owner. The device adds and removes no one until the user chooses the teams.
     TeamsUnconfirmed {
         /// The member.
         account: AccountId,
@@ -197,7 +197,7 @@ pub enum ChatNotice {
         /// The member.
         account: AccountId,
     },
-    /// Members have given no sign since the group moved. They are offline, or have not agreed to follow.
+    /// Nothing has been heard from these members since the group moved. They are offline, or have not agreed to follow.
     NotArrived {
         /// Their addresses.
         aliases: Vec<Alias>,
@@ -207,35 +207,39 @@ pub enum ChatNotice {
         /// The new hub.
         hub: Domain,
     },
-    /// A member went on writing without this account, because an outage or a restore had kept its addition from their device.
+    /// A member kept sending messages without this account, because an outage or a restore had kept their device from
+    /// learning that this account had joined.
     LeftOut {
         /// The author.
         account: AccountId,
     },
-    /// This device went on writing without new members, because it did not know of their addition yet.
+    /// This device kept sending messages without some new members, because it did not know yet that they had joined.
     WrittenWithout {
         /// One of them.
         account: AccountId,
-        /// Number of the others.
+        /// Number of additional people.
         others: u64,
     },
-    /// A member has seen a removal that does not count for this device, and sends nothing until an admin removes or adds the person.
+    /// A member has seen a removal that this device does not consider valid. That member sends nothing until an admin
+    /// removes or adds the person.
     RemovalDisputed {
         /// The person.
         account: AccountId,
-        /// The first member who has said so.
+        /// The first member who reported it.
         witness: Alias,
     },
-    /// People whom this device has not listed were invited to the group's new hub, as members from before the move.
+    /// People who were not on this device's member list were invited to the group's new hub, as members from before the
+    /// move.
     Arrived {
         /// One of them.
         account: AccountId,
-        /// Number of the others.
+        /// Number of additional people.
         others: u64,
     },
-    /// Messages that were sent to an earlier device of this account cannot be sent to this one, as after a recovery.
+    /// Messages that were sent to an earlier device of this account cannot be resent to this device, for example after
+    /// a recovery.
     EarlierMessagesLost,
-    /// A notice of a newer version.
+    /// A notice from a newer version.
     #[serde(other)]
     Unknown,
 }
@@ -249,7 +253,9 @@ fn not_arrived_line(aliases: &[Alias]) -> String {
         0 => named,
         more => format!("{named} and {more} more"),
     };
-    format!("no sign of {who} since this group moved; they get new messages once they have followed")
+    format!(
+        "nothing has been heard from {who} since this group moved; they will get new messages once they follow the move"
+    )
 }
 
 impl ChatNotice {
@@ -303,35 +309,41 @@ impl ChatNotice {
                 )
             }
             Self::RemovedIsBack { .. } => format!(
-                "{who} was removed, but can still read this group because of a move; nothing is sent until an admin removes them, or you agree"
+                "{who} was removed, but can still read this group because of a move; nothing will be sent \
+                 until an admin removes them or you agree to continue"
             ),
             Self::NotFollowed { .. } => {
-                format!("{who} has not followed the move of this group, and does not get its new messages")
+                format!("{who} has not followed this group's move, and does not receive its new messages")
             }
             Self::LeftOut { .. } => {
                 format!("{who} learned late that you had joined, so you did not get their earlier messages")
             }
             Self::WrittenWithout { others, .. } => {
                 format!(
-                    "{} did not get your earlier messages, because this device did not know of their addition yet",
+                    "{} did not get your earlier messages, because this device did not know yet that they had joined",
                     with(others)
                 )
             }
             Self::RemovalDisputed { witness, .. } => format!(
-                "{witness} saw {who} removed, and holds back messages; remove {who}, or add their address again to keep them"
+                "{witness} saw that {who} was removed, and is holding back messages; remove {who}, or add \
+                 their address again to keep them"
             ),
-            Self::Arrived { others, .. } => format!("in the group from before its move: {}", with(others)),
+            Self::Arrived { others, .. } => format!("already in the group before its move: {}", with(others)),
             Self::NotArrived { aliases } => not_arrived_line(aliases),
             Self::NeedsAdmin { .. } => {
-                format!("{who} has moved, and waits for an admin to add the new address")
+                format!("{who} has moved, and is waiting for an admin to add their new address")
             }
             Self::Readmission { by_admin: true, .. } => {
-                format!("{who} decided that members who move need an admin to come back")
+                format!("{who} decided that members who move to another relay must be readmitted by an admin")
             }
-            Self::Readmission { .. } => format!("{who} decided that members who move stay in the group"),
-            Self::Missing { count: 1, .. } => format!("1 message from {who} is missing; it was requested"),
+            Self::Readmission { .. } => {
+                format!("{who} decided that members who move to another relay stay in the group")
+            }
+            Self::Missing { count: 1, .. } => {
+                format!("1 message from {who} is missing; a resend was requested")
+            }
             Self::Missing { count, .. } => {
-                format!("{count} messages from {who} are missing; they were requested")
+                format!("{count} messages from {who} are missing; a resend was requested")
             }
             Self::Unavailable { count: 1, .. } => {
                 format!("1 message from {who} did not arrive, and is no longer available")
@@ -340,42 +352,44 @@ impl ChatNotice {
                 format!("{count} messages from {who} did not arrive, and are no longer available")
             }
             Self::EarlierMessagesLost => {
-                "some messages from before this device was set up could not be sent to it again".to_owned()
+                "some messages from before this device was set up could not be resent to it".to_owned()
             }
             Self::Ownerless => {
                 "this group has no owner left; a member can take it over by moving it".to_owned()
             }
-            Self::Withheld { relay, .. } => format!("{relay} withholds a change of {devices}"),
+            Self::Withheld { relay, .. } => format!("{relay} is withholding a change to {devices}"),
             Self::Forked { decided: true, .. } => {
                 format!(
-                    "there were two lists of {devices}; the one that was confirmed with the 24 words counts"
+                    "there were two conflicting lists of {devices}; the list confirmed with the recovery phrase is used"
                 )
             }
             Self::Forked { .. } => format!(
-                "there are two lists of {devices}, so a device may be stolen; none is added until one is revoked with the 24 words"
+                "there are two conflicting lists of {devices}, so a device may have been stolen; no device \
+                 will be added until one is revoked with the recovery phrase"
             ),
             Self::AddressTwice { alias } => {
                 format!("{} has given {alias} to two accounts; compare the safety numbers", alias.domain)
             }
             Self::Teams { teams, .. } if teams.is_empty() => {
-                format!("{who} decided that this group follows no team; its members stay")
+                format!("{who} stopped this group from following teams; its members stay")
             }
             Self::Teams { teams, .. } => {
-                format!("{who} let this group follow the people of {}", teams.join(", "))
+                format!("{who} set this group to follow {}", teams.join(", "))
             }
             Self::TeamsUnconfirmed { teams, .. } => format!(
-                "{who} says that this group follows {}; if that is right, choose its teams again, so that people join and leave with them",
+                "{who} says that this group follows {}; if that is correct, choose the teams again so that \
+                 the group's members stay in sync with them",
                 teams.join(", ")
             ),
             Self::JoinedWithTeam { others, team, .. } => {
-                format!("{} joined with the team {team}", with(others))
+                format!("{} joined through the team {team}", with(others))
             }
             Self::LeftTeam { others, team, .. } => format!("{} left the team {team}", with(others)),
             Self::Inherited { .. } => format!("this group had no owner left, so {who} took it over"),
             Self::NotInUse { .. } => {
-                format!("the account of {who} is not in use at present: nobody reads messages to it")
+                format!("the account of {who} is currently inactive: no one reads messages sent to it")
             }
-            Self::Unknown => "a notice that this version does not show".to_owned(),
+            Self::Unknown => "a notice that this version cannot show".to_owned(),
         }
     }
 }

@@ -15,7 +15,7 @@ use super::shown_name::ShownName;
 pub enum ContactStatus {
     /// The account may send direct messages to this one.
     Contact,
-    /// Known from a common room or a look-up.
+    /// Known from a shared room or a lookup.
     Known,
     /// Blocked.
     Blocked,
@@ -32,8 +32,8 @@ pub enum Proof {
     NotCompared,
     /// The other domain publishes the same relay identity that this account's relay reports.
     Compared,
-    /// The other domain publishes another relay identity than this account's relay reports. Nothing
-    /// is sent to the person.
+    /// The relay identity that the other domain publishes differs from the one this account's relay reports. Nothing is
+    /// sent to the person.
     Contradicted,
     /// The user compared the safety number, and it matched.
     Verified,
@@ -109,8 +109,8 @@ pub struct Whoami {
     pub relay_url: String,
     /// Time of the registration.
     pub registered: Millis,
-    /// Time at which this vault was restored from a backup. Since then it is read-only, because its device does
-    /// not belong to the account.
+    /// Time at which this vault was restored from a backup. A restored vault is read-only, because its device is not
+    /// linked to the account.
     #[serde(default)]
     pub restored: Option<Millis>,
     /// Time at which this device was revoked. Since then the vault is read-only.
@@ -134,7 +134,7 @@ pub struct Request {
     pub alias: Alias,
     /// Their account.
     pub account: AccountId,
-    /// The room to which they invite.
+    /// The room to which they are inviting this account.
     pub room: RoomId,
     /// Kind of the room. Its name is unknown before it is joined.
     #[serde(serialize_with = "serde_names::as_text", deserialize_with = "serde_names::kind")]
@@ -143,12 +143,12 @@ pub struct Request {
     pub received: Millis,
     /// Whether their relay has confirmed the alias.
     pub verified: bool,
-    /// Number of encrypted messages that wait.
+    /// Number of encrypted messages that are waiting.
     pub waiting: u64,
-    /// Reason why the alias could not be confirmed or the room not joined yet.
+    /// Why the alias could not be confirmed, or why the room could not be joined yet.
     pub reason: Option<String>,
-    /// Whether this device was recovered, and the invitation claims that another device of this account was
-    /// in the room before. Then it may be a room that this account was in. Nothing proves that.
+    /// Whether this device was recovered, and the invitation claims that another device of this account was in the room
+    /// before. If so, this account may have been a member of the room, but nothing proves that.
     #[serde(default)]
     pub own_device: bool,
     /// Known people who are in the room, according to the invitation.

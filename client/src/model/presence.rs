@@ -36,7 +36,7 @@ pub struct MessageReceipts {
     pub local: u64,
     /// Id of the message, once it is encrypted.
     pub id: Option<MessageId>,
-    /// Room of the message, if it exists already.
+    /// Room of the message, if it already exists.
     pub room: Option<RoomId>,
     /// Sending state. Recipients get the message only after `accepted`.
     pub state: MessageState,
@@ -75,7 +75,7 @@ pub struct TypingUpdate {
     pub account: AccountId,
     /// True if the member is typing.
     pub typing: bool,
-    /// Validity of this state unless it is repeated, milliseconds.
+    /// How long this state is valid unless it is repeated, in milliseconds.
     pub for_ms: u64,
 }
 
@@ -98,9 +98,9 @@ pub struct Presence {
 pub struct Privacy {
     /// Receipts: which messages arrived, and which were read.
     pub receipts: bool,
-    /// Typing notifications.
+    /// Typing indicators.
     pub typing: bool,
-    /// Last seen. Only contacts ever get it.
+    /// Last seen time. It is only ever shared with contacts.
     pub last_seen: bool,
 }
 
@@ -110,7 +110,7 @@ pub struct PrivacyChange {
     /// Receipts.
     #[serde(default)]
     pub receipts: Option<bool>,
-    /// Typing notifications.
+    /// Typing indicators.
     #[serde(default)]
     pub typing: Option<bool>,
     /// Last seen.

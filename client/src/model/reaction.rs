@@ -4,7 +4,7 @@
 use posthouse_spec::{AccountId, Alias, MessageId};
 use serde::{Deserialize, Serialize};
 
-/// Reference to the message that a reply answers.
+/// Reference to the message that is replied to.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Quote {
     /// Id of the quoted message.
@@ -23,8 +23,8 @@ pub struct Quoted {
     pub sender: Option<Alias>,
     /// Account of the author.
     pub account: Option<AccountId>,
-    /// Beginning of the current text. For files without a caption, their names; `voice message` and `file to be seen once`
-    /// stand for such files.
+    /// Beginning of the current text. For files without a caption, this is their names; voice messages appear as
+    /// `voice message`, and view-once files as `file to be seen once`.
     pub text: Option<String>,
     /// True if the message was deleted.
     pub deleted: bool,

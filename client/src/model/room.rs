@@ -47,7 +47,7 @@ pub struct RoomMember {
     pub devices: u64,
     /// True for this account.
     pub own: bool,
-    /// True if the member announced that they leave, and no commit has removed them yet.
+    /// True if the member has announced that they are leaving, and no commit has removed them yet.
     pub leaving: bool,
     /// Reason why the member's identity is not known yet.
     pub reason: Option<String>,
@@ -163,7 +163,7 @@ pub enum RoomEvent {
     Policy {
         /// Account that made the change.
         by: Option<AccountId>,
-        /// Minimum role for writing.
+        /// Minimum role for posting.
         #[serde(serialize_with = "serde_names::as_text", deserialize_with = "serde_names::role")]
         write: Role,
         /// Minimum role for adding members.
@@ -210,7 +210,7 @@ pub enum RoomEvent {
     Deleted {
         /// The deleted account.
         account: AccountId,
-        /// True if the owner deleted it, false if the operator of its relay did.
+        /// True if the account's owner deleted it, false if the operator of its relay did.
         by_owner: bool,
     },
 }
@@ -240,10 +240,6 @@ impl RoomEvent {
     /// Formats the event as a sentence. `name` returns the display name of an account.
     pub fn line(&self, name: &dyn Fn(&AccountId) -> String) -> String {
         let who = |by: &Option<AccountId>| by.as_ref().map_or_else(|| "somebody".to_owned(), name);
-        let let_messages = |by: &Option<AccountId>| match who(by).as_str() {
-            "you" => "you let messages".to_owned(),
-            other => format!("{other} lets messages"),
-        };
         let all = |accounts: &[AccountId]| listed(&accounts.iter().map(name).collect::<Vec<_>>());
         match self {
             Self::Added { by, accounts } => format!("{} added {}", who(by), all(accounts)),
@@ -266,23 +262,22 @@ impl RoomEvent {
             Self::Banned { by, accounts } => format!("{} banned {}", who(by), all(accounts)),
             Self::Unbanned { by, accounts } => format!("{} unbanned {}", who(by), all(accounts)),
             Self::Policy { by, write, add, change } => format!(
-                "{} changed the permissions: {} write, {} add members, {} change name and settings",
+                "{} changed the permissions: {} can post, {} can add members, {} can change the name and settings",
                 who(by),
                 those(*write),
                 those(*add),
                 those(*change)
             ),
-            Self::Named { by, name } => format!("{} named the room \u{201c}{name}\u{201d}", who(by)),
+            Self::Named { by, name } => format!("{} named the group \u{201c}{name}\u{201d}", who(by)),
             Self::Timer { by, seconds: Some(seconds) } => {
-                format!("{} disappear {} after they are read", let_messages(by), lasting(*seconds))
+                format!("{} set messages to disappear {} after they are read", who(by), lasting(*seconds))
             }
-            Self::Timer { by, seconds: None } => format!("{} stay", let_messages(by)),
+            Self::Timer { by, seconds: None } => format!("{} turned off disappearing messages", who(by)),
             Self::Pinned { by, pinned: true } => format!("{} pinned a message", who(by)),
             Self::Pinned { by, pinned: false } => format!("{} unpinned a message", who(by)),
-            Self::Described { by } => format!("{} changed the room's description or picture", who(by)),
+            Self::Described { by } => format!("{} changed the group's description or picture", who(by)),
             Self::Returned { here: true, .. } => {
-                "this device had lost track of the conversation and has rejoined it; missed \
-                 messages are requested again"
+                "this device was out of sync with the chat and has rejoined it; missed messages are being requested"
                     .to_owned()
             }
             Self::Deleted { account, by_owner: true } => {
@@ -296,7 +291,7 @@ impl RoomEvent {
                 )
             }
             Self::Returned { account, here: false } => {
-                format!("a device that had lost track of the conversation has rejoined it: {}", name(account))
+                format!("a device that was out of sync with the chat has rejoined it: {}", name(account))
             }
         }
     }
@@ -344,12 +339,12 @@ mod tests {
         let name =
             |account: &AccountId| if *account == own { "you".to_owned() } else { "bob@b.example".to_owned() };
         let said = |by, seconds| RoomEvent::Timer { by: Some(by), seconds }.line(&name);
-        assert_eq!(said(own, Some(300)), "you let messages disappear 5 minutes after they are read");
-        assert_eq!(said(own, None), "you let messages stay");
+        assert_eq!(said(own, Some(300)), "you set messages to disappear 5 minutes after they are read");
+        assert_eq!(said(own, None), "you turned off disappearing messages");
         assert_eq!(
             said(other, Some(300)),
-            "bob@b.example lets messages disappear 5 minutes after they are read"
+            "bob@b.example set messages to disappear 5 minutes after they are read"
         );
-        assert_eq!(said(other, None), "bob@b.example lets messages stay");
+        assert_eq!(said(other, None), "bob@b.example turned off disappearing messages");
     }
 }

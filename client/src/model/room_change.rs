@@ -87,7 +87,7 @@ pub enum RoomChange {
     },
     /// Changes the room's permissions. Absent fields stay unchanged.
     Policy {
-        /// Minimum role for writing.
+        /// Minimum role for posting.
         #[serde(default, skip_serializing_if = "Option::is_none", with = "serde_names::optional_role")]
         write: Option<Role>,
         /// Minimum role for adding members.
@@ -97,7 +97,7 @@ pub enum RoomChange {
         #[serde(default, skip_serializing_if = "Option::is_none", with = "serde_names::optional_role")]
         change: Option<Role>,
     },
-    /// Bans a person: removes them if they are a member, and prevents that they are added again.
+    /// Bans a person: removes them if they are a member, and prevents them from being added again.
     Ban {
         /// The person.
         member: Who,

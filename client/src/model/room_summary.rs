@@ -18,13 +18,13 @@ pub enum RoomState {
     Founding,
     /// In use.
     Active,
-    /// This device is new in its account, and waits for a member to add it.
+    /// This device is newly linked, and is waiting for a member to add it.
     Waiting,
-    /// This device cannot take part in it. The reason is given separately.
+    /// This device cannot take part in the room. The reason is given separately.
     Broken,
-    /// This account has left it.
+    /// This account has left the room.
     Left,
-    /// This device was removed from it. The reason is given separately.
+    /// This device was removed from the room. The reason is given separately.
     Removed,
 }
 
@@ -59,7 +59,7 @@ pub struct RoomSummary {
     /// MLS ciphersuite.
     #[serde(serialize_with = "serde_names::as_text", deserialize_with = "serde_names::suite")]
     pub suite: Suite,
-    /// The relay that orders changes of members.
+    /// The relay that orders membership changes.
     pub hub: Domain,
     /// Number of unread messages.
     pub unread: u64,
@@ -67,7 +67,7 @@ pub struct RoomSummary {
     pub last: Option<Message>,
     /// Reason for the state.
     pub reason: Option<String>,
-    /// Days after which its messages are deleted from this vault, if they are.
+    /// Days after which the room's messages are deleted from this vault, if a limit is set.
     #[serde(default)]
     pub retention_days: Option<u64>,
     /// Time at which the other person of a direct room was connected last, rounded. Absent if one of the
@@ -77,10 +77,10 @@ pub struct RoomSummary {
     /// Time until which it is muted.
     #[serde(default)]
     pub muted_until: Option<Millis>,
-    /// Whether it is archived.
+    /// Whether the chat is archived.
     #[serde(default)]
     pub archived: bool,
-    /// Whether it was marked as unread.
+    /// Whether the chat was marked as unread.
     #[serde(default)]
     pub marked_unread: bool,
     /// Draft of the next message.
@@ -98,7 +98,7 @@ impl RoomSummary {
 /// Permissions of a room, and banned people.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct RoomRules {
-    /// Lowest role that may write.
+    /// Lowest role that may post.
     #[serde(serialize_with = "serde_names::as_text", deserialize_with = "serde_names::role")]
     pub write: Role,
     /// Lowest role that may add members.

@@ -14,11 +14,13 @@ const MAX_CHOSEN: usize = 40;
 /// Display name of a person. Show both parts, as [`Display`](fmt::Display) does.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ShownName {
-    /// The name that the user gave the person, or else that in the directory, the person's own, or the address. One line, safe to display.
+    /// The first available of: the name that the user gave the person, their name in the directory, their profile name,
+    /// and their address. It is a single line, and safe to display.
     pub name: String,
-    /// The address, if the person has chosen `name`: the alias, or the account while that is unknown.
+    /// The address, if the person chose `name` themselves. It is the alias, or the account id while the alias is
+    /// unknown.
     pub address: Option<String>,
-    /// Whether `name` is from the directory of the own organisation.
+    /// Whether `name` comes from the directory of the user's own organisation.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub colleague: bool,
 }

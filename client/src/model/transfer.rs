@@ -6,26 +6,26 @@ use serde::{Deserialize, Serialize};
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum TransferStep {
-    /// It is encrypted, before its message is stored.
+    /// The file is being encrypted, before its message is stored.
     Encrypting,
     /// It is uploaded.
     Uploading,
-    /// It is downloaded.
+    /// The file is being downloaded.
     Downloading,
-    /// It is decrypted into the file that the user has named.
+    /// The file is being decrypted to the path that the user gave.
     Decrypting,
 }
 
 /// Progress of a file that is sent or saved.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Transfer {
-    /// Local number of the message; 0 while a file is encrypted, before its message is stored.
+    /// Local number of the message; 0 while a file is being encrypted, before its message is stored.
     pub local: u64,
     /// Name of the file.
     pub name: String,
-    /// The step. Each one counts from 0.
+    /// The current step. Each step counts from 0.
     pub step: TransferStep,
-    /// Bytes that are done.
+    /// Bytes processed so far.
     pub done: u64,
     /// Bytes in total.
     pub total: u64,

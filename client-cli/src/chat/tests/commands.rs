@@ -81,7 +81,7 @@ fn a_grave_command_asks_first_and_names_the_person() {
 #[test]
 fn a_command_that_does_not_work_stays_in_the_input() {
     for (typed, why) in
-        [("/ban bob", "several people are called bob"), ("/poll Tea?", "Write /poll QUESTION | A | B")]
+        [("/ban bob", "several people are called bob"), ("/poll Tea?", "Type /poll QUESTION | A | B")]
     {
         let mut state = group((80, 24));
         enter(&mut state, typed);
@@ -132,7 +132,7 @@ fn the_list_shows_what_needs_the_user_and_rules_keep_a_text() {
     let [garden, choir, tea] = &mut state.list.chats[..] else { panic!() };
     (garden.pinned, garden.may_write, choir.failed, choir.applicants, tea.mentions, tea.unread) =
         (true, false, 1, 2, 1, 3);
-    ["▌•Garden", " failed +2?│", " @ 3│", "> only admins write here"]
+    ["▌•Garden", " failed +2?│", " @ 3│", "> only admins can post here"]
         .into_iter()
         .for_each(|row| assert_shows(&state, row));
     enter(&mut state, "hello");

@@ -57,7 +57,7 @@ fn an_accepted_group_opens_when_it_is_listed() {
 fn no_letter_answers_a_question() {
     let mut state = opened((80, 24), vec![message(1, &json!({ "direction": "out", "state": "accepted" }))]);
     act(&mut state, 'd');
-    assert_shows(&state, "Delete for everybody");
+    assert_shows(&state, "Delete for everyone");
     press(&mut state, KeyCode::Enter);
     write(&mut state, "yes");
     assert!(changes(&mut state).is_empty());

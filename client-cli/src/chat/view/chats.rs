@@ -57,13 +57,13 @@ pub(super) fn draw(state: &State, theme: Theme, now: Millis, area: Rect, canvas:
     }
     if opens_new(state, filter) {
         lines.push(Line::styled(
-            fit(&format!("▌ Write to {}", filter.trim()), area.width),
+            fit(&format!("▌ Message {}", filter.trim()), area.width),
             theme.colour(Color::Cyan),
         ));
     } else if state.is_listed && lines.len() == usize::from(HEAD) {
         let text = match filter.chars().next() {
             None => "  No chats yet",
-            Some('/') => "  Enter runs it",
+            Some('/') => "  Enter to run it",
             Some(_) => "  No such chat",
         };
         lines.push(Line::styled(text, theme.dim()));
@@ -151,7 +151,7 @@ fn short_time(at: Millis, now: Millis) -> String {
 fn connection(state: &State) -> Option<String> {
     match state.connection {
         Connection::Connected => None,
-        Connection::Connecting if state.backlog > 0 => Some(format!("  {} to come", state.backlog)),
+        Connection::Connecting if state.backlog > 0 => Some(format!("  {} to fetch", state.backlog)),
         Connection::Connecting => Some("  connecting…".to_owned()),
         Connection::Disconnected => Some("  offline".to_owned()),
     }

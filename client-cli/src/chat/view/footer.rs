@@ -28,9 +28,9 @@ pub(super) fn rows(state: &State, theme: Theme) -> Vec<Row> {
 fn urgent(state: &State, is_idle: bool) -> Option<String> {
     match state.passphrase.as_ref().map(Passphrase::letters) {
         Some(Some(letters)) => Some(format!("Passphrase: {}  Esc back", "*".repeat(letters))),
-        Some(None) => {
-            Some("The running `listen` has ended. F2: open the vault with its passphrase".to_owned())
-        }
+        Some(None) => Some(
+            "The running `listen` has ended. Press F2 to unlock the vault with its passphrase".to_owned(),
+        ),
         None => state
             .note
             .as_ref()
@@ -67,9 +67,9 @@ fn keys(state: &State) -> String {
             "Forward to: type a name or an address  Enter choose  Esc back"
         }
         Mode::Choose { .. } if state.list.colleagues.partners.is_some() => {
-            "Enter open  type a name or an address  @name colleagues  F1 help  Ctrl+Q leave"
+            "Enter open  type a name or an address  @name colleagues  F1 help  Ctrl+Q quit"
         }
-        Mode::Choose { .. } => "Enter open  type a name, or a new address  F1 help  Ctrl+Q leave",
+        Mode::Choose { .. } => "Enter open  type a name, or a new address  F1 help  Ctrl+Q quit",
         Mode::Search(_) => "Enter search or open  Up, Down choose  Esc back",
         Mode::React { .. } => "Enter react  Esc back",
         Mode::Page { page: Page::Text { copy: Some(_), .. }, .. } => "c copy the link  any other key: back",
@@ -84,18 +84,18 @@ fn writing_keys(state: &State) -> &'static str {
     match state.size.0 {
         _ if state.suggestions.is_some() => "Tab complete  Down, Up choose  Esc close",
         _ if !state.attached().is_empty() => {
-            "Enter send  type a caption  Ctrl+O more files  Esc remove the last"
+            "Enter send  type a caption  Ctrl+O more files  Esc remove last file"
         }
         _ if chat.about.is_some() => "Enter send  Esc cancel",
         _ if chat.input.text().contains('\n') && NEW_LINE_KEY == "Ctrl+J" => {
             "Enter send  Ctrl+J new line  Ctrl+X clear"
         }
         _ if chat.input.text().contains('\n') => "Enter send  Alt+Enter new line  Ctrl+X clear",
-        _ if chat.messages.thread.is_some() => "Enter answer in the thread  Up message  Esc back to the chat",
-        ..WIDE => "Tab chats  F1 help  Ctrl+Q leave",
-        WIDE..ALL_KEYS => "Enter send  Up message  Tab chats  Ctrl+O file  F1 help  Ctrl+Q leave",
+        _ if chat.messages.thread.is_some() => "Enter reply in thread  Up message  Esc back to the chat",
+        ..WIDE => "Tab chats  F1 help  Ctrl+Q quit",
+        WIDE..ALL_KEYS => "Enter send  Up message  Tab chats  Ctrl+O file  F1 help  Ctrl+Q quit",
         _ => {
-            "Enter send  Up message  Tab chats  / commands  Ctrl+O file  Ctrl+F search  F1 help  Ctrl+Q leave"
+            "Enter send  Up message  Tab chats  / commands  Ctrl+O file  Ctrl+F search  F1 help  Ctrl+Q quit"
         }
     }
 }

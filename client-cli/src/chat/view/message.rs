@@ -116,11 +116,11 @@ fn body(message: &MessageView, is_whole: bool, context: Context) -> Vec<Row> {
         }
         (MessageContent::Deleted, _) => paragraph("(deleted)", theme.dim(), width),
         (MessageContent::Undecryptable, _) => {
-            paragraph("(cannot be opened here)", theme.colour(Color::Yellow), width)
+            paragraph("(could not be decrypted)", theme.colour(Color::Yellow), width)
         }
-        (MessageContent::Unsupported, _) => paragraph("(this version cannot show it)", theme.dim(), width),
+        (MessageContent::Unsupported, _) => paragraph("(not supported by this version)", theme.dim(), width),
         (MessageContent::Files, _) if message.opened => {
-            paragraph("(opened: it was to be seen once)", theme.dim(), width)
+            paragraph("(view once: already opened)", theme.dim(), width)
         }
         (MessageContent::Files, _) => Vec::new(),
         (_, Some(poll)) => poll_rows(message, poll, context),
@@ -161,7 +161,7 @@ fn quote(message: &MessageView, context: Context) -> Option<Row> {
             clean(message.quote_plain.as_deref().or(quoted.text.as_deref()).unwrap_or("(deleted)"))
         )
     });
-    let text = format!("│ {}", quoted.as_deref().unwrap_or("a message that is not here"));
+    let text = format!("│ {}", quoted.as_deref().unwrap_or("a message that is not on this device"));
     Some(Row::new(fit(&text, columns(context.width)), context.theme.dim()))
 }
 

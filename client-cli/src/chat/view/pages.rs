@@ -22,32 +22,30 @@ const BOLD: Style = Style::new().add_modifier(Modifier::BOLD);
 /// Width of the left column of the help.
 const HELP_COLUMN: usize = 26;
 /// Text of the first screen.
-const WELCOME: &str = "Choose a chat on the left, or type the address of somebody to write to, such as bob@b.example.\n\n\
-                       /create NAME makes a group, /join LINK follows an invitation, and /notes is a chat with yourself.";
+const WELCOME: &str = "Choose a chat on the left, or type the address of someone to message, such as \
+     bob@b.example.\n\n/create NAME creates a group, /join LINK joins one with an invite link, and /notes \
+     opens Note to self.";
 /// The keys, as the help shows them.
 const KEYS: [(&str, &str); 15] = [
     ("Enter", "send"),
-    (crate::system::NEW_LINE_KEY, "begin a new line"),
-    ("@name  :emoji  /command", "Tab completes them"),
+    (crate::system::NEW_LINE_KEY, "start a new line"),
+    ("@name  :emoji  /command", "press Tab to complete them"),
     ("*bold* _italic_ `code`", "also ~struck~, ||spoiler||, > quote, - list"),
     ("Ctrl+O", "attach files, or drop them on the terminal"),
-    ("Ctrl+X, Ctrl+Y", "clear what is written; bring it back"),
-    (
-        "Up",
-        "select a message; Enter then offers to reply, react, open its links and files, copy, forward and more",
-    ),
+    ("Ctrl+X, Ctrl+Y", "clear the input; undo clearing it"),
+    ("Up", "select a message; press Enter to reply, react, copy, forward, or open its links and files"),
     ("PageUp, PageDown, Esc", "scroll; return to the end"),
     ("Tab", "go to another chat: type a name or an address"),
     (crate::system::NEIGHBOUR_KEYS, "previous and next chat"),
     ("Alt+A", "next chat with new messages"),
-    ("Ctrl+F", "search in this chat; once more: in all chats"),
-    ("F3", "the members of a group"),
+    ("Ctrl+F", "search this chat; press again for all chats"),
+    ("F3", "show the group's members"),
     if crate::system::CAN_SUSPEND {
-        ("Ctrl+Z, Ctrl+L", "to the shell until `fg`; draw everything again")
+        ("Ctrl+Z, Ctrl+L", "suspend (resume with `fg`); redraw the screen")
     } else {
-        ("Ctrl+L", "draw everything again")
+        ("Ctrl+L", "redraw the screen")
     },
-    ("Ctrl+Q", "leave; what you have begun to write stays"),
+    ("Ctrl+Q", "quit; your drafts are saved"),
 ];
 
 /// Returns the rows of a page.
@@ -67,12 +65,15 @@ pub(super) fn welcome(width: usize) -> Vec<Row> {
 }
 
 pub(super) fn request(request: &Request, question: &Question, theme: Theme, width: usize) -> Vec<Row> {
-    let wish =
-        if request.kind == RoomKind::Direct { "wants to talk to you" } else { "invites you to a group" };
+    let wish = if request.kind == RoomKind::Direct {
+        "sent you a message request"
+    } else {
+        "invites you to a group"
+    };
     let doubt = if request.verified { "" } else { " Their relay has not confirmed the address yet." };
     let text = format!("{} {wish}.{doubt}\n{}\n", request.alias, question.text);
     let answers = panel::answers(question, theme, width, question.answers.len());
-    heading("Somebody new").into_iter().chain(paragraph(&text, Style::new(), width)).chain(answers).collect()
+    heading("New request").into_iter().chain(paragraph(&text, Style::new(), width)).chain(answers).collect()
 }
 
 fn heading(title: &str) -> [Row; 3] {

@@ -30,9 +30,11 @@ pub(super) fn rows(state: &State, theme: Theme, width: usize) -> Vec<Row> {
         }
         (Mode::Search(search), _) => {
             let place = if search.everywhere { "all chats" } else { "this chat" };
-            rows.push(info(format!("Search in {place}. Ctrl+F changes that.")));
+            rows.push(info(format!("Searching {place}. Press Ctrl+F to switch.")));
         }
-        (Mode::React { .. }, _) => rows.push(info("An emoji or its name; nothing removes yours".to_owned())),
+        (Mode::React { .. }, _) => {
+            rows.push(info("Type an emoji or its name; leave empty to remove yours".to_owned()))
+        }
         (Mode::Attach(_), _) => rows.push(info("Type the paths of files, or drop them here".to_owned())),
         (_, Some(chat)) => {
             if let Some(text) = leavers(&chat.group).filter(|_| state.listed().and_then(trouble).is_none()) {
@@ -46,7 +48,7 @@ pub(super) fn rows(state: &State, theme: Theme, width: usize) -> Vec<Row> {
             };
             rows.extend(chat.about.as_ref().map(|about| match about {
                 About::Reply(message) => info(format!("Reply to: {}", text_of(*message))),
-                About::Edit { message, .. } => info(format!("Change: {}", text_of(*message))),
+                About::Edit { message, .. } => info(format!("Editing: {}", text_of(*message))),
             }));
             rows.extend(
                 (!state.attached().is_empty()).then(|| info(format!("Files: {}", names(state.attached())))),
@@ -67,7 +69,7 @@ fn leavers(group: &Group) -> Option<String> {
     let (first, others) = left.split_first()?;
     let who = first.shown.as_ref().map_or_else(|| first.account.to_string(), ToString::to_string);
     let more = if others.is_empty() { String::new() } else { format!(" and {} more (F3)", others.len()) };
-    Some(format!("{who}{more} left the team, and can read until an admin is online."))
+    Some(format!("{who}{more} left the team, but can still read this group until an admin is online."))
 }
 
 /// Returns at most this many answers of a question, among them the selected one.

@@ -13,24 +13,28 @@ const MAX_NAMES: usize = 12;
 const ROLES: [(RelayRole, &str); 3] = [
     (
         RelayRole::Home,
-        "Your relay learns your address, devices and network addresses; who is in your chats, with which role; when you write, and \
-         when you send and open files, with their padded sizes; whom you look up and block. It can withhold or delay messages and \
-         changes of devices, keep a new chat from post-quantum encryption, and lie about a person at the first contact.",
+        "Your relay can see your address, devices and network addresses; who is in your chats, and their \
+         roles; when you send messages; when you send and open files, and their padded sizes; and whom you \
+         look up and block. It can withhold or delay messages and device changes, prevent a new chat from \
+         using post-quantum encryption, and lie about a person's identity when you first contact them.",
     ),
     (
         RelayRole::Other,
-        "Another relay learns who is in the chats that it sees, with which role; when messages come from which relay, and their \
-         padded sizes; which of its users open which file; who looks up or invites its users. It can withhold messages from its \
-         users, and lie about them at the first contact.",
+        "Another relay can see who is in the chats that it takes part in, and their roles; when messages \
+         arrive, from which relay, and their padded sizes; which of its users open which file; and who \
+         looks up or invites its users. It can withhold messages from its users, and lie about their \
+         identity when you first contact them.",
     ),
     (
         RelayRole::Hub,
-        "The hub of a chat can also refuse or delay changes of its members. `room move` takes a group away from it.",
+        "A chat's hub (the relay that orders its changes) can also refuse or delay membership changes. Use \
+         `room move` to move a group to another hub.",
     ),
 ];
 
-const LIMITS: &str = "No relay can read or forge messages, or read files, profiles and the names of unlisted groups. A contact link \
-    or the safety number exposes a lie about a person. Not listed: former relays, relays that only carry traffic, and a push service.";
+const LIMITS: &str = "No relay can read or forge messages, or read files, profiles or the names of unlisted groups. A \
+     contact link or the safety number exposes a false identity. This list leaves out former relays, \
+     relays that only carry traffic, and push services.";
 
 pub(super) fn audit(audit: &Audit, style: Style) -> String {
     let mut parts: Vec<String> = audit.relays.iter().map(|it| relay(it, style)).collect();
@@ -38,10 +42,9 @@ pub(super) fn audit(audit: &Audit, style: Style) -> String {
     parts.extend(played.map(|(_, text)| (*text).to_owned()));
     parts.extend(groups(audit));
     parts.push(LIMITS.to_owned());
-    let lies = audit
-        .contradicted
-        .iter()
-        .map(|domain| format!("your relay names other keys for {domain} than {domain} itself does"));
+    let lies = audit.contradicted.iter().map(|domain| {
+        format!("the keys that your relay reports for {domain} differ from those that {domain} publishes")
+    });
     let warnings = audit.notices.iter().map(|warning| clean(&warning.text)).chain(lies);
     let warnings: Vec<String> = warnings.map(|text| format!("{} {text}", style.red("Warning:"))).collect();
     parts.push(if warnings.is_empty() { "No warnings.".to_owned() } else { warnings.join("\n") });
@@ -55,12 +58,18 @@ fn groups(audit: &Audit) -> Vec<String> {
         let names =
             audit.groups.iter().filter(|group| group.named_by.contains(relay)).map(|group| &group.name);
         parts.extend(list("groups", names).map(|names| {
-            format!("{relay} names members through its teams. It could add an account of its own, which all members would see.\n{names}")
+            format!(
+                "{relay} chooses the members of these groups through its teams. It could add an account \
+                 that it controls, but all members would see that account.\n{names}"
+            )
         }));
     }
     let listed = audit.groups.iter().filter(|group| group.listed).map(|group| &group.name);
     parts.extend(list("groups", listed).map(|names| {
-        format!("Your relay has the name, the description and an invite link of what you have listed in the directory.\n{names}")
+        format!(
+            "Your relay has the name, the description and an invite link of each group that you have \
+             listed in the directory.\n{names}"
+        )
     }));
     parts
 }

@@ -14,7 +14,7 @@ pub(super) fn entry(chat: &Chat, style: Style) -> String {
     let title = match &chat.name {
         _ if chat.is_self => "Note to self (me)".to_owned(),
         Some(name) => clean(&name.to_string()),
-        None => "A group without a name".to_owned(),
+        None => "Unnamed group".to_owned(),
     };
     let gap = " ".repeat(NAME_WIDTH.saturating_sub(title.width()).max(2));
     let last = chat.last.as_ref().map(|last| moment(last.time, now())).unwrap_or_default();
@@ -35,7 +35,7 @@ fn remarks(chat: &Chat, style: Style) -> Vec<String> {
         counted(chat.unread, "unread", "unread"),
         counted(chat.mentions, "mentions you", "mention you"),
         counted(chat.applicants, "wants to join", "want to join"),
-        chat.move_offered.then(|| "asks you to follow a move".to_owned()),
+        chat.move_offered.then(|| "asks you to accept a move".to_owned()),
     ];
     let waits = chat.last.as_ref().is_some_and(|last| last.progress == Some(Progress::Waiting));
     let is_in_use = matches!(chat.state, RoomState::Active | RoomState::Founding);
@@ -47,10 +47,10 @@ fn remarks(chat: &Chat, style: Style) -> Vec<String> {
         (chat.muted_until.is_some(), "muted"),
         (chat.archived, "archived"),
         (!chat.draft.is_empty(), "with a draft"),
-        (!chat.may_write && is_in_use && chat.kind != RoomKind::Direct, "you only read"),
-        (chat.state == RoomState::Waiting, "this device is not in it yet"),
-        (chat.state == RoomState::Left, if chat.imported { "imported" } else { "you left it" }),
-        (chat.state == RoomState::Removed, "you are no longer in it"),
+        (!chat.may_write && is_in_use && chat.kind != RoomKind::Direct, "read-only"),
+        (chat.state == RoomState::Waiting, "this device has not joined yet"),
+        (chat.state == RoomState::Left, if chat.imported { "imported" } else { "you left" }),
+        (chat.state == RoomState::Removed, "you are no longer a member"),
     ];
     let urgent = urgent.into_iter().flatten().map(|text| style.yellow(&text));
     let marks = marks.into_iter().filter(|(is, _)| *is).map(|(_, mark)| mark.to_owned());
@@ -58,7 +58,7 @@ fn remarks(chat: &Chat, style: Style) -> Vec<String> {
 }
 
 pub(super) fn draft(text: Option<&str>, reply_to: Option<u64>, style: Style) -> String {
-    let answers = reply_to.map(|local| style.dim(&format!("answers message {local}")));
+    let answers = reply_to.map(|local| style.dim(&format!("replies to message {local}")));
     let lines: Vec<String> = answers.into_iter().chain(text.map(indented)).collect();
     if lines.is_empty() { style.dim("no draft") } else { lines.join("\n") }
 }
@@ -66,9 +66,9 @@ pub(super) fn draft(text: Option<&str>, reply_to: Option<u64>, style: Style) -> 
 pub(super) fn cleared(messages: u64, removed: bool) -> String {
     let deleted =
         if messages == 1 { "1 message deleted".to_owned() } else { format!("{messages} messages deleted") };
-    if removed { format!("{deleted}; the chat returns with its next message") } else { deleted }
+    if removed { format!("{deleted}; the chat will reappear with its next message") } else { deleted }
 }
 
 pub(super) fn lookup(alias: &Alias, exists: bool, style: Style) -> String {
-    if exists { format!("{alias} exists") } else { style.yellow(&format!("nobody has the address {alias}")) }
+    if exists { format!("{alias} exists") } else { style.yellow(&format!("no one has the address {alias}")) }
 }

@@ -20,7 +20,8 @@ pub(super) fn code(alias: &Alias, code: &str, scan: &str, style: Style) -> Strin
         code.render::<Dense1x2>().dark_color(Dense1x2::Light).light_color(Dense1x2::Dark).build()
     });
     format!(
-        "{}\n\nOn a device that is in the account of {alias}, type:\n\n    posthouse device link {}\n\nThe code is good for ten minutes.",
+        "{}\n\nOn a device that is already linked to {alias}, run:\n\n    posthouse device link {}\n\nThe \
+         code is valid for ten minutes.",
         drawn.unwrap_or_default(),
         style.bold(code)
     )
@@ -28,14 +29,14 @@ pub(super) fn code(alias: &Alias, code: &str, scan: &str, style: Style) -> Strin
 
 pub(super) fn number(number: &str, style: Style) -> String {
     format!(
-        "Both devices show this number, unless the connection is intercepted:\n\n    {}\n",
+        "Both devices should show this number. If they do not, the connection is being intercepted:\n\n    {}\n",
         style.bold(number)
     )
 }
 
 pub(super) fn linked(enrolled: &Enrolled, style: Style) -> String {
     format!(
-        "This device is in the account of {} now. The rooms take it in as their relays answer: see `posthouse rooms`.",
+        "This device is now linked to {}. It will join your chats as their relays respond: see `posthouse rooms`.",
         style.bold(&enrolled.alias.to_string())
     )
 }
@@ -47,14 +48,15 @@ pub(super) fn recovered(enrolled: &Enrolled, style: Style) -> String {
         more => format!(" {more} other devices were revoked."),
     };
     let before = if enrolled.revoked.is_empty() {
-        " If another device of yours is left, it sends the history while `posthouse listen` runs on both."
+        " If you still have another device, run `posthouse listen` on both to transfer the history."
     } else {
         ""
     };
     format!(
-        "{} is recovered on this device.{gone}\nThe rooms take it in when another device of the account, or somebody else in them, is \
-         connected: see `posthouse rooms`.{before}\nPrivacy settings come only from a backup or another device: check `posthouse privacy` \
-         before you read your chats.",
+        "{} has been recovered on this device.{gone}\nThis device will join each chat when another of your \
+         devices, or another member of the chat, is online: see `posthouse rooms`.{before}\nPrivacy \
+         settings can only be restored from a backup or another device: check `posthouse privacy` before \
+         you read your chats.",
         style.bold(&enrolled.alias.to_string())
     )
 }
@@ -63,11 +65,11 @@ pub(super) fn recovered(enrolled: &Enrolled, style: Style) -> String {
 pub(super) fn history(news: HistoryProgress, style: Style) -> String {
     let where_to = if news.incoming { "from your other device" } else { "to your new device" };
     if news.percent >= 100 {
-        return format!("Your history has come {where_to}.");
+        return format!("Your history has been transferred {where_to}.");
     }
     let done = usize::try_from(news.percent * BAR / 100).unwrap_or_default();
     let bar = format!("{}{}", "█".repeat(done), "░".repeat(BAR as usize - done));
-    format!("Your history comes {where_to}  {} {:>3} %", style.bold(&bar), news.percent)
+    format!("Transferring history {where_to}  {} {:>3} %", style.bold(&bar), news.percent)
 }
 
 /// Formats a device, on one line.
@@ -83,7 +85,9 @@ pub(super) fn device(device: &Device, style: Style) -> String {
         _ => {}
     }
     if device.ready == Some(false) {
-        notes.push("rooms cannot take it in: its linking was cut short, or it has been away for long");
+        notes.push(
+            "cannot be added to chats: its linking was interrupted, or it has been offline for a long time",
+        );
     }
     let notes = if notes.is_empty() { String::new() } else { format!("  ({})", notes.join(", ")) };
     format!("{id}  {}  since {}{notes}", style.bold(&name), time(device.added))
@@ -93,7 +97,8 @@ pub(super) fn revoke_question(device: &str, added: &[Device], style: Style) -> S
     let listed: String =
         added.iter().map(|added| format!("    {}\n", super::devices::device(added, style))).collect();
     format!(
-        "These devices were added by {} and are revoked with it, because a stolen device can have added them:\n{listed}Revoke them all? [y/N] ",
+        "These devices were linked by {} and will be revoked with it, because a thief could have linked \
+         them:\n{listed}Revoke them all? [y/N] ",
         clean(device)
     )
 }
@@ -102,27 +107,27 @@ pub(super) fn revoked(revoked: &RevokedDevice, style: Style) -> String {
     let device = &revoked.device;
     let name = device.name.as_ref().map_or_else(|| device.device.to_string(), |name| clean(name));
     let what = if device.own {
-        "this device is revoked: what the vault holds can still be read"
+        "this device is revoked: you can still read the messages in its vault"
     } else {
-        "it gets nothing more, and goes from every room as soon as the room's relay answers"
+        "it will receive nothing more, and will be removed from each chat as soon as the chat's relay responds"
     };
     let with: String =
         revoked.with.iter().map(|with| format!("\n    {}", super::devices::device(with, style))).collect();
     let with = if with.is_empty() {
         with
     } else {
-        format!("\nThe devices that it had added are revoked with it:{with}")
+        format!("\nThe devices that it linked were revoked with it:{with}")
     };
     format!("{} is revoked: {what}{with}", style.bold(&name))
 }
 
 pub(super) fn deleted(gone: &AccountDeleted, style: Style) -> String {
     let history = match &gone.vault {
-        Some(folder) => format!("Your history can still be read here; it lies in {}.", clean(folder)),
-        None => "The history on this machine is deleted, too.".to_owned(),
+        Some(folder) => format!("You can still read your history here; it is stored in {}.", clean(folder)),
+        None => "The history on this machine was deleted too.".to_owned(),
     };
     format!(
-        "{} is deleted, and the name is given to no account again. {history}",
+        "{} has been deleted, and the address will never be given to another account. {history}",
         style.bold(&gone.alias.to_string())
     )
 }

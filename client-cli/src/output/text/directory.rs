@@ -12,16 +12,16 @@ pub(super) fn entries(found: &DirectoryEntries, style: Style) -> String {
     );
     lines.extend(found.groups.iter().map(|it| group(it, style)));
     if lines.is_empty() {
-        lines.push("Nothing in the directory fits.".to_owned());
+        lines.push("No matches in the directory.".to_owned());
     }
     if let Some(next) = &found.next {
         // The relay chooses the position, and people paste this into a shell.
         let next = clean(next).replace('\'', r"'\''");
-        lines.push(style.dim(&format!("there is more: add --after '{next}'")));
+        lines.push(style.dim(&format!("for more results, add --after '{next}'")));
     }
     if !found.partners.is_empty() {
         let partners: Vec<String> = found.partners.iter().map(ToString::to_string).collect();
-        lines.push(style.dim(&format!("--at searches a partner: {}", partners.join(", "))));
+        lines.push(style.dim(&format!("use --at to search a partner's directory: {}", partners.join(", "))));
     }
     lines.join("\n")
 }
@@ -30,7 +30,7 @@ pub(super) fn entries(found: &DirectoryEntries, style: Style) -> String {
 pub(super) fn summary(organisation: &RoomTeams, style: Style) -> String {
     let lines = ties(organisation, style);
     if lines.is_empty() {
-        "The group follows no team, and this device has not listed it.".to_owned()
+        "The group does not follow any team, and this device has not listed it in the directory.".to_owned()
     } else {
         lines.join("\n")
     }
@@ -42,8 +42,9 @@ pub(crate) fn ties(organisation: &RoomTeams, style: Style) -> Vec<String> {
         organisation.teams.iter().map(|it| format!("  follows {}", team(it, style))).collect();
     for peer in &organisation.leavers {
         let who = peer.alias.as_ref().map_or_else(|| peer.account.to_string(), ToString::to_string);
-        lines
-            .push(style.yellow(&format!("  {who} has left the team, and can read until an admin is online")));
+        lines.push(style.yellow(&format!(
+            "  {who} has left the team, but can still read this group until an admin is online"
+        )));
     }
     if organisation.listed {
         lines.push(
@@ -75,8 +76,8 @@ fn team(team: &Team, style: Style) -> String {
 }
 
 fn group(group: &OpenGroup, style: Style) -> String {
-    let terms = if group.approve { ", who decides on each person" } else { "" };
-    let mut lines = vec![format!("{}  of {}{terms}", style.bold(&clean(&group.name)), group.owner)];
+    let terms = if group.approve { ", who approves each join request" } else { "" };
+    let mut lines = vec![format!("{}  owned by {}{terms}", style.bold(&clean(&group.name)), group.owner)];
     if !group.description.is_empty() {
         lines.push(indented(&group.description));
     }

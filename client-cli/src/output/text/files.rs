@@ -13,7 +13,7 @@ pub(crate) fn attachment(file: &Attachment) -> String {
     let seconds = file.duration_ms.map(|ms| (ms.saturating_add(500) / 1000).max(1));
     let lasts = seconds.map(|seconds| format!(", {}:{:02}", seconds / 60, seconds % 60)).unwrap_or_default();
     let name = if file.voice { "voice message".to_owned() } else { clean(&file.name) };
-    let once = if file.once { ", to be seen once" } else { "" };
+    let once = if file.once { ", view once" } else { "" };
     format!("[{name}, {}{lasts}{once}]", size_in_words(file.size))
 }
 
@@ -22,10 +22,12 @@ pub(super) fn picture(line: &PictureLine, style: Style) -> String {
     let size = size_in_words(line.picture.as_ref().map_or(0, |picture| picture.0.len() as u64));
     let text = match &line.path {
         Some(path) => format!("saved {}", clean(path)),
-        None => style.dim(&format!("a picture of {size}; --to FILE saves it")),
+        None => style.dim(&format!("a picture ({size}); use --to FILE to save it")),
     };
     if line.reduced {
-        format!("{text}\nThis is the small version: the large one cannot be downloaded now.")
+        format!(
+            "{text}\nThis is the small version, because the large version cannot be downloaded right now."
+        )
     } else {
         text
     }

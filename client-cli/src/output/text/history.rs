@@ -25,15 +25,15 @@ pub(super) fn retention(with: &str, days: Option<u64>, deleted: Option<u64>) -> 
 
 pub(super) fn imported(file: &str, added: u64, known: u64, skipped: u64, damaged: u64) -> String {
     let mut text = format!(
-        "{} imported from {file}, {} here already",
+        "{} imported from {file}, {} already present",
         counted(added, "message", "messages"),
         counted(known, "was", "were")
     );
     if skipped > 0 {
-        text.push_str(&format!(", {} left out", counted(skipped, "bad line", "bad lines")));
+        text.push_str(&format!(", {} skipped", counted(skipped, "bad line", "bad lines")));
     }
     if damaged > 0 {
-        text.push_str(&format!(", {} left out", counted(damaged, "damaged file", "damaged files")));
+        text.push_str(&format!(", {} skipped", counted(damaged, "damaged file", "damaged files")));
     }
     text
 }
@@ -51,24 +51,27 @@ pub(super) fn backup(backup: &BackupLine, file: &str, style: Style) -> String {
     let lacks = match report.files.missing {
         0 => String::new(),
         missing => style.yellow(&format!(
-            "\n{} not in it. Relays keep files only for some weeks. A backup contains those that were sent, opened or \
-             saved on its device, unless it is made --without-files.",
+            "\n{} not included. Relays keep files for only a few weeks. A backup contains the files that \
+             were sent, opened or saved on the device that created it, unless it was created with \
+             --without-files.",
             counted(missing, "file is", "files are")
         )),
     };
     match backup.done {
         BackupAction::Written => {
-            format!("{file} holds {holds}. Its key is in the 24 words; try it with `backup verify`.{lacks}")
+            format!(
+                "{file} contains {holds}. Your recovery phrase decrypts it; test it with `backup verify`.{lacks}"
+            )
         }
         BackupAction::Verified => format!(
-            "{} {file} holds {holds}, written on {} ({}).{lacks}",
-            style.bold("It restores:"),
+            "{} {file} contains {holds}, written on {} ({}).{lacks}",
+            style.bold("Backup verified:"),
             time(report.created),
             age(report.age_ms)
         ),
         BackupAction::Restored => format!(
-            "{} {holds}, as of {}.{lacks}\nThis device is not enrolled yet: it can read, search and export, and cannot send or receive.\n\
-             Link it from another device of the account.",
+            "{} {holds}, as of {}.{lacks}\nThis device is not linked to the account yet: it can read, \
+             search and export, but cannot send or receive.\nLink it from another of your devices.",
             style.bold("History restored:"),
             time(report.created)
         ),

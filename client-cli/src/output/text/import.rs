@@ -12,7 +12,7 @@ const MAX_PEOPLE: usize = 50;
 
 pub(super) fn preview(preview: &ImportPreview, style: Style) -> String {
     if !preview.dates.is_empty() {
-        let mut lines = vec!["The dates of this export can be read in several ways:".to_owned()];
+        let mut lines = vec!["The dates in this export can be read in several ways:".to_owned()];
         for (number, choice) in (1..).zip(&preview.dates) {
             let order = order_name(choice.order);
             lines.push(format!(
@@ -30,7 +30,11 @@ pub(super) fn preview(preview: &ImportPreview, style: Style) -> String {
     ))];
     lines.extend(preview.chats.iter().map(chat));
     if preview.chats.iter().all(|it| it.files == 0) && preview.chats.iter().any(|it| it.missing_files > 0) {
-        lines.push(style.dim("     If the files lie beside the export, import their folder instead."));
+        lines.push(
+            style.dim(
+                "     If the files are next to the export, import the folder that contains them instead.",
+            ),
+        );
     }
     lines.push(style.bold(&counted(preview.people.len() as u64, "person", "people")));
     for (number, (id, name)) in (1..).zip(&preview.people).take(MAX_PEOPLE) {
@@ -58,7 +62,7 @@ fn chat(chat: &ExportedChat) -> String {
         chat.into
             .as_ref()
             .map(|key| format!("continued by {}", if key.contains('@') { key } else { "a group" })),
-        chat.is_here.then(|| "imported before, as a chat of its own".to_owned()),
+        chat.is_here.then(|| "already imported as a separate chat".to_owned()),
     ];
     let facts: Vec<String> = facts.into_iter().flatten().collect();
     format!(
@@ -70,7 +74,7 @@ fn chat(chat: &ExportedChat) -> String {
 }
 
 pub(super) fn past(import: &PastImport, style: Style) -> String {
-    let rest = if import.complete { String::new() } else { style.yellow("; not complete: import it again") };
+    let rest = if import.complete { String::new() } else { style.yellow("; incomplete: import it again") };
     format!(
         "{}  {}  {}: {} from {}{rest}",
         clean(&import.import),

@@ -12,14 +12,14 @@ pub(super) fn link(link: &RoomLink, style: Style) -> String {
         terms.push("withdrawn".to_owned());
     }
     if link.approve {
-        terms.push("you let each in".to_owned());
+        terms.push("needs your approval".to_owned());
     }
     terms.push(match link.uses {
-        Some(uses) => format!("{} of {uses} came by it", link.used),
-        None => format!("{} came by it", link.used),
+        Some(uses) => format!("{} of {uses} joined with it", link.used),
+        None => format!("{} joined with it", link.used),
     });
     if let Some(expires) = link.expires {
-        terms.push(format!("good until {}", time(expires)));
+        terms.push(format!("valid until {}", time(expires)));
     }
     format!("{}\n    {}", style.bold(&link.link), style.dim(&terms.join(", ")))
 }
@@ -29,7 +29,7 @@ pub(super) fn applicant(applicant: &Applicant, style: Style) -> String {
     let (room, alias) = (applicant.room, &applicant.alias);
     // Others choose the name, and a shell would read it: a command to copy has the id.
     format!(
-        "{} asks to come into {}: `posthouse room admit {room} {alias}` or `posthouse room refuse {room} {alias}`",
+        "{} asks to join {}: `posthouse room admit {room} {alias}` or `posthouse room refuse {room} {alias}`",
         style.bold(&alias.to_string()),
         named.unwrap_or_else(|| room.to_string()),
     )
@@ -38,14 +38,18 @@ pub(super) fn applicant(applicant: &Applicant, style: Style) -> String {
 pub(super) fn join(join: &Join, style: Style) -> String {
     let maker = style.bold(&join.maker.to_string());
     let mut line = match join.state {
-        JoinState::Joined => format!("{maker} let you in: see `posthouse rooms`"),
-        JoinState::Asking if join.queued => style
-            .yellow(&format!("queued: {} is not asked yet; the next command that connects asks", join.maker)),
-        JoinState::Asking => style
-            .yellow(&format!("asked {}; you are in the room as soon as their device answers", join.maker)),
-        JoinState::Waiting => style.yellow(&format!("asked {}", join.maker)),
-        JoinState::Admitted => format!("{maker} lets you in"),
-        JoinState::Refused | JoinState::Unanswered => style.red(&format!("not let in by {}", join.maker)),
+        JoinState::Joined => format!("{maker} added you to the group: see `posthouse rooms`"),
+        JoinState::Asking if join.queued => style.yellow(&format!(
+            "queued: the join request to {} will be sent by the next command that connects",
+            join.maker
+        )),
+        JoinState::Asking => style.yellow(&format!(
+            "join request sent to {}; you will join the group as soon as their device responds",
+            join.maker
+        )),
+        JoinState::Waiting => style.yellow(&format!("join request sent to {}", join.maker)),
+        JoinState::Admitted => format!("{maker} approved your join request"),
+        JoinState::Refused | JoinState::Unanswered => style.red(&format!("not admitted by {}", join.maker)),
     };
     if let Some(reason) = &join.reason {
         // Writing to a string cannot fail.

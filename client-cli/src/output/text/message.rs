@@ -61,7 +61,7 @@ pub(super) fn marked(marked: &MessageUpdate, style: Style) -> String {
     let with = marked.reaction.as_deref().map(clean).unwrap_or_default();
     let deed = match marked.deed {
         MessageUpdateKind::Reacted => format!("{by} reacted {with}"),
-        MessageUpdateKind::TookBack => format!("{by} took {with} back"),
+        MessageUpdateKind::TookBack => format!("{by} removed the reaction {with}"),
         MessageUpdateKind::Edited => format!("{by} edited"),
         MessageUpdateKind::Deleted => format!("{by} deleted"),
     };
@@ -137,11 +137,11 @@ fn said(message: &Message, style: Style) -> String {
         (Some(text), _) => {
             indented(&Poll::of(message).map_or_else(|| text.clone(), |poll| with_votes(&poll)))
         }
-        (None, _) if message.opened => style.dim("(opened: it was to be seen once)"),
+        (None, _) if message.opened => style.dim("(view once: already opened)"),
         (None, _) if message.moderated => style.dim("(deleted by an admin)"),
         (None, _) if message.deleted.is_some() => style.dim("(deleted)"),
-        (None, MessageState::Undecryptable) => style.yellow("(could not be opened)"),
-        (None, _) => style.dim("(of a kind that this version does not show)"),
+        (None, MessageState::Undecryptable) => style.yellow("(could not be decrypted)"),
+        (None, _) => style.dim("(not supported by this version)"),
     }
 }
 
@@ -189,7 +189,7 @@ fn quoted(quote: &Quote, answer: &Message) -> String {
                 .unwrap_or_else(|| name(message.sender.as_ref(), message.account.as_ref()));
             format!("{who}: {}", hanging(text, QUOTED))
         }
-        None => "a message that is not here".to_owned(),
+        None => "a message that is not on this device".to_owned(),
     }
 }
 
@@ -244,7 +244,7 @@ mod tests {
     #[test]
     fn a_new_name_stands_once_in_its_line() {
         let named = serde_json::to_value(RoomEvent::Named { by: None, name: "Orchard".to_owned() }).unwrap();
-        let line = told(json!({ "kind": "room", "news": named, "text": "ann named the room “Orchard”" }));
+        let line = told(json!({ "kind": "room", "news": named, "text": "ann named the group “Orchard”" }));
         assert_eq!(line.matches("Orchard").count(), 1, "{line}");
         assert!(told(json!({ "text": "yes" })).contains("7  Orchard  ann@a.example: yes"));
     }

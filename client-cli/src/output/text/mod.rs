@@ -76,7 +76,8 @@ pub(crate) fn line(line: &Line, style: Style) -> String {
         Line::MovePlan { .. } | Line::MoveProof { .. } => String::new(),
         Line::ContactRecord { alias, .. } => {
             format!(
-                "Written. Give the file to its owner, for `posthouse recover {alias} --record FILE --move-to NEW`."
+                "File written. Give it to the account's owner, who can use it with `posthouse recover \
+                 {alias} --record FILE --move-to NEW`."
             )
         }
         Line::RoomHub { room, hub, moves, queued } => {
@@ -90,9 +91,9 @@ pub(crate) fn line(line: &Line, style: Style) -> String {
         Line::Message(message) => message::whole(message, style),
         Line::Marked(marked) => message::marked(marked, style),
         Line::Disappear { seconds: Some(seconds), .. } => {
-            format!("messages go {} after they are read", posthouse_client::lasting(*seconds))
+            format!("messages disappear {} after they are read", posthouse_client::lasting(*seconds))
         }
-        Line::Disappear { seconds: None, .. } => "messages stay".to_owned(),
+        Line::Disappear { seconds: None, .. } => "disappearing messages are off".to_owned(),
         Line::Draft { text, reply_to, .. } => chat::draft(text.as_deref(), *reply_to, style),
         Line::Cleared { messages, removed, .. } => chat::cleared(*messages, *removed),
         Line::Lookup { alias, exists, .. } => chat::lookup(alias, *exists, style),
@@ -102,7 +103,7 @@ pub(crate) fn line(line: &Line, style: Style) -> String {
         Line::Report(report) => people::report(report),
         Line::Disappeared { messages } => {
             let numbers: Vec<String> = messages.iter().map(|local| local.to_string()).collect();
-            style.dim(&format!("gone: {}", numbers.join(", ")))
+            style.dim(&format!("disappeared: {}", numbers.join(", ")))
         }
         // Only programs read these.
         Line::ChatsChanged { .. }
@@ -121,15 +122,19 @@ pub(crate) fn line(line: &Line, style: Style) -> String {
         Line::RoomDetails(details) => room::details(details, style),
         Line::RoomProfile(profile) => queued_if(profile.queued, room::profile(profile, style), style),
         Line::RoomLeft { queued: false, .. } => "left".to_owned(),
-        Line::RoomLeft { .. } => queued_if(true, "left here; the others do not know yet".to_owned(), style),
+        Line::RoomLeft { .. } => queued_if(
+            true,
+            "you left on this device; the other members have not been notified yet".to_owned(),
+            style,
+        ),
         Line::RoomLink(link) => invite_link::link(link, style),
         Line::Applicant(applicant) => invite_link::applicant(applicant, style),
         Line::ApplicantRefused { applicant, queued } => {
-            queued_if(*queued, format!("{} is not let in", applicant.alias), style)
+            queued_if(*queued, format!("the join request from {} was declined", applicant.alias), style)
         }
         Line::Join(join) => invite_link::join(join, style),
         Line::List(list) => broadcast_list::list(list, style),
-        Line::ListDeleted { list } => format!("the list {} is deleted", clean(list)),
+        Line::ListDeleted { list } => format!("the list {} was deleted", clean(list)),
         Line::Identity(who) => {
             let mut text = format!(
                 "{}\naccount  {}\ndevice   {}\nrelay    {}",
@@ -139,9 +144,11 @@ pub(crate) fn line(line: &Line, style: Style) -> String {
                 who.relay_url
             );
             if who.revoked.is_some() {
-                text.push_str(&style.yellow("\nthis device was revoked; it only reads"));
+                text.push_str(&style.yellow("\nthis device was revoked and is read-only"));
             } else if who.restored.is_some() {
-                text.push_str(&style.yellow("\nhistory restored; this device is not enrolled yet"));
+                text.push_str(
+                    &style.yellow("\nhistory restored; this device is not linked to the account yet"),
+                );
             }
             text
         }
@@ -152,9 +159,9 @@ pub(crate) fn line(line: &Line, style: Style) -> String {
         Line::Contact(contact) => {
             let who = style.bold(&name(&contact.peer));
             match contact.state {
-                ContactState::Accepted => format!("{who} is a contact now"),
+                ContactState::Accepted => format!("{who} is now a contact"),
                 ContactState::Blocked => format!("{who} is blocked"),
-                ContactState::Rejected => format!("{who} is turned away"),
+                ContactState::Rejected => format!("the request from {who} was rejected"),
             }
         }
         Line::Exported { file, messages } => format!("{messages} messages written to {}", clean(file)),
@@ -166,13 +173,13 @@ pub(crate) fn line(line: &Line, style: Style) -> String {
         Line::Imported { file, added, known, skipped, damaged_files, import } => {
             let undo = import
                 .as_ref()
-                .map(|import| style.dim(&format!("\n`posthouse imports remove {import}` undoes this")));
+                .map(|import| style.dim(&format!("\nTo undo this, run `posthouse imports remove {import}`")));
             history::imported(&clean(file), *added, *known, *skipped, *damaged_files)
                 + &undo.unwrap_or_default()
         }
         Line::ImportPreview(preview) => import::preview(preview, style),
         Line::ImportProgress(progress) => {
-            format!("{} of {} messages; Ctrl-C stops", progress.done, progress.total)
+            format!("{} of {} messages; press Ctrl-C to stop", progress.done, progress.total)
         }
         Line::PastImport(past) => import::past(past, style),
         Line::ImportRemoved(past) => {
@@ -180,13 +187,15 @@ pub(crate) fn line(line: &Line, style: Style) -> String {
         }
         Line::Backup(backup) => history::backup(backup, &clean(&backup.file), style),
         Line::Listening { owner: true } => {
-            style.dim("listening; other commands go through this one, Ctrl-C ends it")
+            style.dim("listening; other commands run through this process. Press Ctrl-C to stop")
         }
-        Line::Listening { owner: false } => style.dim("following the running `listen`; Ctrl-C ends this one"),
+        Line::Listening { owner: false } => {
+            style.dim("following the running `listen`; press Ctrl-C to stop following")
+        }
         Line::Connected { relay_url } => style.dim(&format!("connected to {}", clean(relay_url))),
         Line::Disconnected { reason, retry_in_ms } => {
             let again = retry_in_ms.div_ceil(1000);
-            style.yellow(&format!("disconnected: {}; trying again in {again} s", clean(reason)))
+            style.yellow(&format!("disconnected: {}; retrying in {again} s", clean(reason)))
         }
         Line::CaughtUp => style.dim("up to date"),
         Line::Delivery(delivery) => self::delivery(delivery, style),
@@ -201,7 +210,7 @@ pub(crate) fn line(line: &Line, style: Style) -> String {
             let named = name.as_ref().filter(|name| !name.is_empty()).map(|name| clean(name));
             let with = peer.as_ref().map(|peer| format!("with {peer}"));
             let which = named.or(with).unwrap_or_else(|| room.to_string());
-            style.dim(&format!("the room {which} has changed"))
+            style.dim(&format!("the chat {which} has changed"))
         }
         Line::Change(change) => room::change(change, style),
         Line::HistoryNews(news) => devices::history(*news, style),
@@ -218,7 +227,7 @@ fn queued_if(is_queued: bool, text: String, style: Style) -> String {
 fn registered(registered: &Registered, style: Style) -> String {
     if registered.recovery_code.is_empty() {
         return format!(
-            "{} is registered at {} again, with all that is in this profile. Your recovery code is the one that you have.",
+            "{} is registered at {} again, with all the data in this profile. Your recovery phrase has not changed.",
             style.bold(&registered.alias.to_string()),
             clean(&registered.relay_url),
         );
@@ -227,9 +236,9 @@ fn registered(registered: &Registered, style: Style) -> String {
     let lines: Vec<String> =
         words.chunks(WORDS_A_LINE).map(|words| format!("    {}", words.join(" "))).collect();
     format!(
-        "{} is registered at {}.\n\nYour recovery code:\n\n{}\n\n\
-         Write these {} words on paper and keep them where you keep what must not be lost. They are shown only now.\n\
-         Whoever has them can take over the account, and without them a lost device cannot be replaced.",
+        "{} is registered at {}.\n\nYour recovery phrase:\n\n{}\n\nWrite these {} words on paper and keep \
+         them in a safe place. They will not be shown again.\nAnyone who has them can take over the \
+         account, and without them you cannot replace a lost device.",
         style.bold(&registered.alias.to_string()),
         clean(&registered.relay_url),
         style.bold(&lines.join("\n")),
@@ -250,14 +259,14 @@ fn sent(sent: &SentLine, style: Style) -> String {
 fn request(request: &Request, style: Style) -> String {
     let waiting = match request.waiting {
         0 => String::new(),
-        1 => ", 1 message waits".to_owned(),
-        more => format!(", {more} messages wait"),
+        1 => ", 1 message waiting".to_owned(),
+        more => format!(", {more} messages waiting"),
     };
-    let doubt = if request.verified { "" } else { " (their relay has not confirmed the name yet)" };
+    let doubt = if request.verified { "" } else { " (their relay has not confirmed the address yet)" };
     let wish = match request.kind {
         RoomKind::Group => "invites you to a group",
-        RoomKind::Announcement => "invites you to a room for announcements",
-        RoomKind::Direct | RoomKind::Own => "wants to talk",
+        RoomKind::Announcement => "invites you to an announcement group",
+        RoomKind::Direct | RoomKind::Own => "sent you a message request",
     };
     let mut line = format!(
         "{}{doubt} {wish}{waiting}: `posthouse accept {}` or `posthouse block {}`",
@@ -270,7 +279,8 @@ fn request(request: &Request, style: Style) -> String {
         let with = if people.is_empty() { String::new() } else { format!(", with {}", people.join(", ")) };
         let _ = write!(
             line,
-            "\n    It says that another device of yours is there{with}. If you were in such a conversation, accept to continue it."
+            "\n    The request claims that another of your devices is in this chat{with}. If you were in \
+             such a chat, accept the request to continue it."
         );
     }
     if let Some(reason) = &request.reason {

@@ -13,9 +13,9 @@ pub(crate) fn question(old: &Alias, new: &Alias, plan: &MovePlan, others: Option
     let (chats, groups) = (counted(plan.chats, "chat"), counted(plan.groups, "group"));
     let devices = counted(if revokes { 1 } else { plan.devices }, "device");
     let sentences = [
-        (!plan.relay_answers).then(|| format!("{} does not answer.", old.domain)),
-        Some(format!("{chats}, {groups} and {devices} go along.")),
-        revokes.then(|| "All other devices are revoked.".to_owned()),
+        (!plan.relay_answers).then(|| format!("{} is not responding.", old.domain)),
+        Some(format!("{chats}, {groups} and {devices} will move with you.")),
+        revokes.then(|| "All other devices will be revoked.".to_owned()),
         (plan.links > 0)
             .then(|| format!("{} will no longer be listed in the directory.", counted(plan.links, "group"))),
     ];
@@ -24,13 +24,15 @@ pub(crate) fn question(old: &Alias, new: &Alias, plan: &MovePlan, others: Option
 }
 
 pub(super) fn moved(moved: &Moved, style: Style) -> String {
-    let mut lines =
-        vec![format!("You are {}. Your safety numbers are the same.", style.bold(&moved.alias.to_string()))];
+    let mut lines = vec![format!(
+        "You are now {}. Your safety numbers have not changed.",
+        style.bold(&moved.alias.to_string())
+    )];
     lines.extend(moved.waiting.iter().map(|chat| match &chat.peer {
-        Some(peer) => format!("  {peer} waits for {}", peer.domain),
+        Some(peer) => format!("  {peer} is waiting for {}", peer.domain),
         None => {
             let name = chat.name.as_deref().map_or_else(|| short(&chat.room), clean);
-            format!("  {name} waits for a member to let you back in")
+            format!("  {name} is waiting for a member to readmit you")
         }
     }));
     lines.join("\n")
@@ -48,7 +50,9 @@ pub(super) fn questions(room: &RoomId, moves: &RoomMoves, style: Style) -> Vec<S
         let who = peer.alias.as_ref().map_or_else(|| peer.account.to_string(), ToString::to_string);
         format!("  {}{}", style.yellow(&notice.line(&who)), command(&notice, room, &who))
     };
-    let rule = moves.admin_readmits.then(|| style.dim("  members who move need an admin to come back"));
+    let rule = moves
+        .admin_readmits
+        .then(|| style.dim("  members who move to another relay must be readmitted by an admin"));
     let offers = moves
         .offers
         .iter()
@@ -58,7 +62,7 @@ pub(super) fn questions(room: &RoomId, moves: &RoomMoves, style: Style) -> Vec<S
     let movers = moves.movers.iter().map(|it| line(ChatNotice::NeedsAdmin { account: it.account }, it));
     let declined = moves.declined.iter().map(|it| {
         let follow = format!("posthouse room follow {} --by {:.16}", short(room), it.by.account.to_string());
-        format!("  you have declined to continue this group at {}, and can still follow: `{follow}`", it.hub)
+        format!("  you declined to continue this group at {}, but can still accept: `{follow}`", it.hub)
     });
     rule.into_iter().chain(offers).chain(declined).chain(returned).chain(movers).collect()
 }
@@ -66,7 +70,7 @@ pub(super) fn questions(room: &RoomId, moves: &RoomMoves, style: Style) -> Vec<S
 /// Returns how to take over a group whose owners are gone, unless somebody else offers to continue it.
 pub(super) fn takeover(room: &RoomId, moves: &RoomMoves) -> Option<String> {
     (moves.takes_over && moves.offers.is_empty()).then(|| {
-        format!("  all owners are gone; to take the group over: `posthouse room move {}`", short(room))
+        format!("  this group has no owner left; to take it over, run `posthouse room move {}`", short(room))
     })
 }
 

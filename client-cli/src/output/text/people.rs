@@ -18,11 +18,11 @@ pub(super) fn person(person: &Person, style: Style) -> String {
     };
     // Writing to a string cannot fail.
     if let Some(own) = &person.own_name {
-        let _ = write!(line, "  {}", style.dim(&format!("calls themselves {}", clean(own))));
+        let _ = write!(line, "  {}", style.dim(&format!("profile name: {}", clean(own))));
     }
     match person.standing {
         ContactStatus::Contact => {}
-        ContactStatus::Known => line.push_str(&style.dim("  no contact")),
+        ContactStatus::Known => line.push_str(&style.dim("  not a contact")),
         ContactStatus::Blocked => line.push_str(&style.yellow("  blocked")),
     }
     match person.proof {
@@ -42,19 +42,23 @@ pub(super) fn person(person: &Person, style: Style) -> String {
 pub(super) fn safety_number(safety: &SafetyNumber, style: Style) -> String {
     let (alias, domain) = (&safety.alias, &safety.alias.domain);
     let proof = match safety.proof {
-        Proof::Verified => "You have compared it before, and the two were the same.".to_owned(),
-        Proof::Compared => format!("Until then you rely on {domain}, which names the same keys as your relay does."),
+        Proof::Verified => "You have already compared this number, and it matched.".to_owned(),
+        Proof::Compared => format!(
+            "Until then, you rely on {domain}, which publishes the same keys that your relay reports."
+        ),
         Proof::NotCompared => style.yellow(&format!(
-            "Not compared yet: until then you rely on what your relay says of {domain}."
+            "Not compared yet: until then, you rely on what your relay reports about {domain}."
         )),
         Proof::Contradicted => style.red(&format!(
-            "YOUR RELAY MAY BE LYING: it names other keys for {domain} than {domain} itself does. Nothing is sent to {alias} \
-             until both say the same, or until you have compared this number."
+            "YOUR RELAY MAY BE LYING: the keys that it reports for {domain} differ from those that \
+             {domain} publishes. Nothing will be sent to {alias} until they match, or until you have \
+             compared this number."
         )),
     };
     format!(
-        "Your safety number with {}:\n\n{}\n\nCompare it with theirs, in person or on the phone. If the two are the same, the keys \
-         are theirs: `posthouse verify {alias} --same` notes that.\n{proof}",
+        "Your safety number with {}:\n\n{}\n\nCompare it with theirs, in person or on the phone. If the \
+         numbers match, the keys are genuine: run `posthouse verify {alias} --same` to record \
+         that.\n{proof}",
         style.bold(&alias.to_string()),
         digits(&safety.number)
     )
@@ -95,7 +99,10 @@ pub(super) fn report(report: &AbuseReport) -> String {
     if let Some(why) = &report.why {
         let _ = write!(text, "\n{}\n", indented(why));
     }
-    text.push_str("\nMessages, as the reporting client opened them. No relay could read them, and nothing here proves who wrote them.\n");
+    text.push_str(
+        "\nThese are the messages as the reporter's client decrypted them. No relay could read them, and \
+         nothing here proves who wrote them.\n",
+    );
     for message in &report.messages {
         let said = message.text.as_deref().map_or_else(|| "(no text)".to_owned(), indented);
         let id = message.id.map(|id| id.to_string()).unwrap_or_default();

@@ -32,10 +32,10 @@ pub(super) fn receipts(receipts: &MessageReceipts, style: Style) -> String {
     let mut lines = vec![match receipts.state {
         MessageState::Accepted => format!("message {} was sent", receipts.local),
         MessageState::Failed => style.red(&format!("message {} was not delivered", receipts.local)),
-        _ => style.yellow(&format!("message {} waits to be sent", receipts.local)),
+        _ => style.yellow(&format!("message {} is waiting to be sent", receipts.local)),
     }];
     if !receipts.exchanged {
-        lines.push(style.dim("no receipts are exchanged there: see `posthouse privacy`"));
+        lines.push(style.dim("receipts are not exchanged in this chat: see `posthouse privacy`"));
     }
     lines
         .extend(receipts.people.iter().map(|person| format!("  {}", super::presence::person(person, style))));
@@ -54,7 +54,7 @@ fn person(person: &RecipientStatus, style: Style) -> String {
 pub(super) fn receipt(news: &ReceiptUpdate, style: Style) -> String {
     let who = who(news.alias.as_ref(), &news.account);
     style.dim(&match news.read {
-        0 => format!("{who} has your messages up to {}", news.delivered),
+        0 => format!("{who} has received your messages up to {}", news.delivered),
         read => format!("{who} has read your messages up to {read}"),
     })
 }
@@ -73,25 +73,25 @@ pub(super) fn typing(news: &TypingUpdate, style: Style) -> String {
 pub(super) fn presence(presence: &Presence, style: Style) -> String {
     let who = style.bold(&who(presence.alias.as_ref(), &presence.account));
     match presence.last_seen {
-        Some(_) if presence.now => format!("{who}  here now"),
+        Some(_) if presence.now => format!("{who}  online now"),
         Some(at) => format!("{who}  last seen {}", time(at)),
-        None => format!("{who}  {}", style.dim("last seen not known")),
+        None => format!("{who}  {}", style.dim("last seen unknown")),
     }
 }
 
 /// Formats the wake-up settings of this device.
 pub(super) fn wake(wake: &WakeLine) -> String {
     let Some(endpoint) = &wake.endpoint else {
-        return "Nothing wakes this device: see `posthouse wake set --help`".to_owned();
+        return "Wake-ups are off for this device: see `posthouse wake set --help`".to_owned();
     };
     let every = match wake.every {
-        0 => "at once".to_owned(),
+        0 => "immediately".to_owned(),
         minutes => format!("at most every {minutes} minutes"),
     };
-    let quiet = if wake.quiet.is_empty() { "" } else { ", not in the quiet hours" };
+    let quiet = if wake.quiet.is_empty() { "" } else { ", except during quiet hours" };
     let muted = match wake.muted_rooms {
         0 => String::new(),
-        rooms => format!(", not for {rooms} muted chats"),
+        rooms => format!(", except for {rooms} muted chats"),
     };
     format!("{} wakes this device {every}{quiet}{muted}.", clean(endpoint))
 }
@@ -106,7 +106,7 @@ pub(super) fn wake_test(hops: &[WakeHop]) -> String {
 
 pub(super) fn privacy(line: &PrivacyLine) -> String {
     let place = match &line.with {
-        None => "everywhere, unless set for a conversation".to_owned(),
+        None => "all chats without their own settings".to_owned(),
         Some(with) if with.contains('@') => format!("with {}", clean(with)),
         Some(with) => format!("in {}", clean(with)),
     };

@@ -76,7 +76,7 @@ fn about(room: &RoomSummary, style: Style) -> String {
         RoomState::Left if room.reason.as_deref() == Some(RoomSummary::IMPORTED) => {
             notes.push(style.dim("imported"))
         }
-        RoomState::Left => notes.push(style.dim("you left it")),
+        RoomState::Left => notes.push(style.dim("you left")),
         RoomState::Removed => {
             notes.push(style.dim(&clean(room.reason.as_deref().unwrap_or("you were removed"))))
         }
@@ -147,7 +147,7 @@ fn rules(rules: &RoomRules) -> String {
         Role::Owner => "owners",
     };
     let (write, add, change) = (who(&rules.write), who(&rules.add), who(&rules.change));
-    format!("{write} write; {add} add people; {change} change the room")
+    format!("{write} can post; {add} can add people; {change} can change the group")
 }
 
 fn member(member: &RoomMember, style: Style) -> String {
@@ -206,7 +206,7 @@ fn with_state(what: &str, change: &ChangeStatus, style: Style) -> String {
 
 /// Formats a new room.
 pub(crate) fn created(created: &RoomCreated, style: Style) -> String {
-    let what = if created.announcement { "room for announcements" } else { "group" };
+    let what = if created.announcement { "announcement group" } else { "group" };
     let mut lines = vec![format!("{}  a new {what}", style.bold(&clean(&created.name)))];
     lines.push(format!("    {}", style.dim(&created.room.to_string())));
     lines.extend(created.changes.iter().map(|change| format!("  {}", super::room::change(change, style))));
@@ -216,7 +216,7 @@ pub(crate) fn created(created: &RoomCreated, style: Style) -> String {
 /// Formats the profile of a room.
 pub(crate) fn profile(line: &RoomProfileLine, style: Style) -> String {
     let profile = &line.profile;
-    let mut text = format!("The room is now called {}", style.bold(&clean(&profile.name)));
+    let mut text = format!("The group is now called {}", style.bold(&clean(&profile.name)));
     if !profile.description.is_empty() {
         let _ = write!(text, "\n    {}", indented(&profile.description));
     }

@@ -26,7 +26,7 @@ pub(crate) const NEW_LINE_KEY: &str = if cfg!(target_os = "macos") { "Ctrl+J" } 
 pub(crate) const NEIGHBOUR_KEYS: &str =
     if cfg!(target_os = "macos") { "Ctrl+P, Ctrl+N" } else { "Alt+Up, Alt+Down" };
 /// How input in a code page becomes UTF-8.
-pub(crate) const CONVERT_INPUT: &str = "convert it first, as with `iconv -f WINDOWS-1252 -t UTF-8`";
+pub(crate) const CONVERT_INPUT: &str = "convert it first, for example with `iconv -f WINDOWS-1252 -t UTF-8`";
 
 /// Returns whether the terminal understands escape sequences.
 pub(crate) fn has_escape_sequences() -> bool {

@@ -14,8 +14,8 @@ const CHUNK: usize = 8 * 1024;
 /// Error for a text in an unknown encoding.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 #[error(
-    "line {line} is not in UTF-8, but most likely in a code page such as Windows-1252: save the \
-     text as UTF-8, or convert it, for example with `iconv -f WINDOWS-1252 -t UTF-8`"
+    "line {line} is not in UTF-8; it is probably in a code page such as Windows-1252: save the text as \
+     UTF-8, or convert it, for example with `iconv -f WINDOWS-1252 -t UTF-8`"
 )]
 pub struct NotText {
     /// Number of the first line with invalid bytes, from 1.

@@ -81,7 +81,7 @@ impl VoiceEncoder {
 /// A recording without its tags.
 pub(crate) struct Recording {
     pub(crate) file: Vec<u8>,
-    /// Duration, milliseconds.
+    /// Duration, in milliseconds.
     pub(crate) duration_ms: u64,
     pub(crate) waveform: Waveform,
 }

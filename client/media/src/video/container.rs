@@ -25,7 +25,7 @@ pub(crate) const AVCHD: &[u8] = b"\x17\xee\x8c\x60\xf8\x4d\x11\xd9\x8c\xd6\x08\x
 pub(crate) struct Container {
     /// Width and height as displayed, pixels.
     pub(crate) size: Option<(u32, u32)>,
-    /// Duration, milliseconds.
+    /// Duration, in milliseconds.
     pub(crate) duration_ms: Option<u64>,
     /// True if the samples are described in fragments. The duration may then be that of the first one.
     pub(crate) is_fragmented: bool,

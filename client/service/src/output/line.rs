@@ -22,23 +22,23 @@ use crate::view::{Audit, Chat, MessageView};
 pub enum Line {
     /// A new account. Printed by `register`.
     Registered(Registered),
-    /// The code to enter on a device of the account. Printed first by `link`.
+    /// The code to enter on a device that is already linked. Printed first by `link`.
     LinkCode {
         /// The account.
         alias: Alias,
         /// The code: 16 letters and digits in groups of 4.
         code: String,
-        /// The content of its QR code.
+        /// The content of the QR code.
         scan: String,
     },
-    /// The number that both devices show, to be compared. Printed by `link` and `device link`.
+    /// The number that both devices show, for the user to compare. Printed by `link` and `device link`.
     LinkNumber {
         /// Six digits in groups of 3.
         number: String,
     },
     /// This device was added to the account. Printed by `link`.
     Linked(Enrolled),
-    /// This device was added to the account with the recovery code. Printed by `recover`.
+    /// This device was added to the account with the recovery phrase. Printed by `recover`.
     Recovered(Enrolled),
     /// A device of the account. Printed by `device list`, `device link` and `device name`.
     Device(Device),
@@ -46,7 +46,7 @@ pub enum Line {
     DeviceRevoked(RevokedDevice),
     /// The account was deleted. Printed by `account delete`.
     AccountDeleted(AccountDeleted),
-    /// What a move of the account takes along. Returned by the method `account_plan_move`.
+    /// What moves with the account. Returned by the method `account_plan_move`.
     MovePlan {
         /// The current alias.
         alias: Alias,
@@ -54,14 +54,15 @@ pub enum Line {
         #[serde(flatten)]
         plan: MovePlan,
     },
-    /// The account has not moved yet, because the new relay wants a proof. Returned by the method `account_move`.
+    /// The account has not moved yet, because the new relay requires verification. Returned by the method
+    /// `account_move`.
     MoveProof {
         /// The next step.
         proof: MoveProof,
     },
     /// The account is at its new relay. Printed by `account move`, `account follow` and `recover --move-to`.
     Moved(Moved),
-    /// The signed list of a person's devices. Printed by `contact export`.
+    /// A person's signed device list. Printed by `contact export`.
     ContactRecord {
         /// The person.
         alias: Alias,
@@ -71,17 +72,17 @@ pub enum Line {
     /// The outcome of sending: one for each message, in order. Printed by `send`, `reply`, `react`, `edit`, `delete`,
     /// `forward`, `retry`, `pin`, `poll`, `vote` and `disappear`.
     Sent(SentLine),
-    /// A message. Printed by `history`, `thread`, `inbox`, `search`, `star` and `listen`. One that could not be decrypted is
-    /// printed again with the same `local` when it arrives again.
+    /// A message. Printed by `history`, `thread`, `inbox`, `search`, `star` and `listen`. A message that could not be
+    /// decrypted is printed again, with the same `local`, when it is resent.
     Message(Box<MessageView>),
-    /// A reaction to a message, an edit, or a deletion for everybody. Printed by `listen`.
+    /// A reaction to a message, an edit, or a deletion for everyone. Printed by `listen`.
     Marked(Box<MessageUpdate>),
-    /// Messages were deleted because their timer ended. Printed by `listen`.
+    /// Messages were deleted because their timer expired. Printed by `listen`.
     Disappeared {
         /// The `local` of each message.
         messages: Vec<u64>,
     },
-    /// A small picture of a file of the preceding message. Printed by `history --pictures`.
+    /// A thumbnail of a file in the preceding message. Printed by `history --pictures`.
     Preview(PreviewLine),
     /// The picture of a person or a room. Printed by `picture`.
     Picture(PictureLine),
@@ -91,10 +92,10 @@ pub enum Line {
     FilePart(FilePartLine),
     /// A file was saved. Printed by `save`, once for each file.
     Saved(SavedLine),
-    /// Progress of an upload or a download, which count encrypted bytes: `total` is a little more than the size of
-    /// the file. Printed by `send`, `save` and `listen`.
+    /// Progress of an upload or a download. It counts encrypted bytes, so `total` is slightly more than the file size.
+    /// Printed by `send`, `save` and `listen`.
     Transfer(Transfer),
-    /// A message was deleted from this vault, and nobody is notified. Printed by `delete --here`, and by `delete` for
+    /// A message was deleted from this vault, without notifying anyone. Printed by `delete --here`, and by `delete` for
     /// a message that was never sent.
     Deleted {
         /// The `local` of the message.
@@ -102,24 +103,24 @@ pub enum Line {
     },
     /// The timer for disappearing messages. Printed by `disappear`.
     Disappear {
-        /// The conversation, as the command named it.
+        /// The chat, as it was given in the command.
         with: String,
-        /// Seconds until a message disappears after it was read; `null` if messages stay.
+        /// Seconds until a message disappears after it was read; `null` if disappearing messages are off.
         seconds: Option<u64>,
     },
-    /// The unfinished text of a conversation. Printed by `draft`.
+    /// The draft of a chat. Printed by `draft`.
     Draft {
-        /// The conversation, as the command named it.
+        /// The chat, as it was given in the command.
         with: String,
         /// The text, if there is one.
         text: Option<String>,
-        /// The `local` of the message that it answers.
+        /// The `local` of the message that the draft replies to.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         reply_to: Option<u64>,
     },
     /// The messages of a chat were deleted. Printed by `clear`.
     Cleared {
-        /// The conversation, as the command named it.
+        /// The chat, as it was given in the command.
         with: String,
         /// Number of deleted messages.
         messages: u64,
@@ -130,12 +131,12 @@ pub enum Line {
     Lookup {
         /// The address.
         alias: Alias,
-        /// Whether somebody has it.
+        /// Whether an account has this address.
         exists: bool,
         /// Their account.
         account: Option<AccountId>,
     },
-    /// A page of a search in a directory. Printed by `directory`.
+    /// A page of directory search results. Printed by `directory`.
     Directory(DirectoryEntries),
     /// A person, with the name and note that this account gave them. Printed by `contact`.
     Person(Box<Person>),
@@ -145,21 +146,22 @@ pub enum Line {
     Report(Box<AbuseReport>),
     /// A room. Printed by `rooms`, `mute`, `archive` and `unread`.
     Room(Box<RoomSummary>),
-    /// A value that a program keeps on this device. Returned by `local_value`.
+    /// A value that a program stores on this device. Returned by `local_value`.
     LocalValue {
         /// Its name.
         name: String,
         /// The value, if there is one.
         value: Option<String>,
     },
-    /// An entry of the list of chats. Printed by `chats` and `pin-chat`.
+    /// An entry in the chat list. Printed by `chats` and `pin-chat`.
     Chat(Box<Chat>),
-    /// Entries of the list of chats have changed, on another device or by any command. A message that arrives is reported
-    /// as `message` instead. Printed by `listen`.
+    /// Entries in the chat list were changed, on another device or by any command. An incoming message is reported as
+    /// `message` instead. Printed by `listen`.
     ChatsChanged {
-        /// The `key` of each chat to read again, with `chats` and `only`. If it is empty, read the whole list again.
+        /// The `key` of each chat to reload, using `chats` with `only`. If this list is empty, reload the whole chat
+        /// list.
         chats: Vec<String>,
-        /// The `key` of each chat that has lost messages. Read its history again.
+        /// The `key` of each chat from which messages were deleted. Reload the history of these chats.
         erased: Vec<String>,
     },
     /// A new room. Printed by `room create`.
@@ -168,13 +170,14 @@ pub enum Line {
     RoomDetails(Box<RoomDetails>),
     /// Name, description and picture of a room. Printed by `room rename`, `room describe` and `room picture`.
     RoomProfile(RoomProfileLine),
-    /// The hub of a group, and what moves have left to decide. Printed by `room move`, `room follow` and `room readmit`.
+    /// The hub of a group, and any decisions that are pending after a move. Printed by `room move`, `room follow` and
+    /// `room readmit`.
     RoomHub {
         /// The room.
         room: RoomId,
-        /// The relay that orders its changes.
+        /// The relay that orders the group's changes.
         hub: Domain,
-        /// The open questions.
+        /// The pending decisions.
         moves: RoomMoves,
         /// Whether the change is only stored on this device so far.
         #[serde(default, skip_serializing_if = "std::ops::Not::not")]
@@ -201,9 +204,9 @@ pub enum Line {
     },
     /// An invite link. Printed by `room link`, `room links` and `room unlink`.
     RoomLink(RoomLink),
-    /// A person who asks to join a room through an invite link. Printed by `room applicants` and `listen`.
+    /// A join request: a person asks to join a room through an invite link. Printed by `room applicants` and `listen`.
     Applicant(Applicant),
-    /// An applicant was refused. Printed by `room refuse`.
+    /// A join request was declined. Printed by `room refuse`.
     ApplicantRefused {
         /// The applicant.
         #[serde(flatten)]
@@ -212,7 +215,7 @@ pub enum Line {
         #[serde(default, skip_serializing_if = "std::ops::Not::not")]
         queued: bool,
     },
-    /// The state of following an invite link. Printed by `room join` and `listen`.
+    /// The state of an attempt to join through an invite link. Printed by `room join` and `listen`.
     Join(Join),
     /// A broadcast list. Printed by `list create`, `show`, `add`, `remove` and `rename`.
     List(BroadcastList),
@@ -228,11 +231,11 @@ pub enum Line {
         /// `posthouse:contact/ALIAS/ACCOUNT`.
         link: String,
     },
-    /// Which relays learn what about this account. Printed by `audit`.
+    /// What each relay can see of this account. Printed by `audit`.
     Audit(Audit),
     /// The number that two people compare to verify their keys. Printed by `verify`.
     SafetyNumber(SafetyNumber),
-    /// A request to talk, or an invitation to a group, from a person who is not a contact. Printed by `requests` and
+    /// A message request, or an invitation to a group, from a person who is not a contact. Printed by `requests` and
     /// `listen`.
     Request(Request),
     /// The new status of a person. Printed by `accept`, `block` and `reject`.
@@ -251,11 +254,11 @@ pub enum Line {
         /// The `after` of the next page.
         after: Option<u64>,
     },
-    /// How long this vault keeps the messages of a conversation. Printed by `retention`.
+    /// How long this vault keeps the messages of a chat. Printed by `retention`.
     Retention {
-        /// The conversation, as the command named it.
+        /// The chat, as it was given in the command.
         with: String,
-        /// Days until messages are deleted; `null` if they stay.
+        /// Days until messages are deleted; `null` if they are kept indefinitely.
         days: Option<u64>,
         /// Number of messages that the new setting has deleted.
         deleted: Option<u64>,
@@ -270,18 +273,18 @@ pub enum Line {
         known: u64,
         /// Number of invalid lines that were skipped.
         skipped: u64,
-        /// Number of files that were left out, because they are damaged in the export.
+        /// Number of files that were skipped because they are damaged in the export.
         #[serde(default)]
         damaged_files: u64,
-        /// The id for `imports remove`, if another program's export had new messages.
+        /// The id to pass to `imports remove`, if an export from another messenger contained new messages.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         import: Option<String>,
     },
-    /// What an export of another program contains. Printed by `import`.
+    /// The contents of an export from another messenger. Printed by `import`.
     ImportPreview(ImportPreview),
-    /// Progress of an import from another program.
+    /// Progress of an import from another messenger.
     ImportProgress(ImportProgress),
-    /// An import from another program. Printed by `imports list`.
+    /// An import from another messenger. Printed by `imports list`.
     PastImport(PastImport),
     /// An import was removed. Printed by `imports remove`.
     ImportRemoved(PastImport),
@@ -289,7 +292,7 @@ pub enum Line {
     Backup(BackupLine),
     /// The first line of `listen`.
     Listening {
-        /// Whether this process has the vault open. If not, it follows the one that has.
+        /// Whether this process has the vault open. If not, it follows the process that does.
         owner: bool,
     },
     /// The relay has accepted the connection. Printed by `listen`.
@@ -301,34 +304,34 @@ pub enum Line {
     Disconnected {
         /// The reason.
         reason: String,
-        /// Delay before the next attempt, milliseconds.
+        /// Delay before the next attempt, in milliseconds.
         retry_in_ms: u64,
     },
-    /// Progress while many items arrive that waited at the relay. Printed by `listen`.
+    /// Progress while the device fetches a large backlog from the relay. Printed by `listen`.
     CatchingUp {
-        /// Number of those that remain. Most are messages. 0 ends the count, also after a lost connection: only `caught-up`
-        /// says that all have arrived.
+        /// Number of items that remain, most of them messages. The count ends with 0 even if the connection is lost, so
+        /// only `caught-up` confirms that everything has arrived.
         left: u64,
     },
-    /// Everything that waited at the relay is in the vault. Printed by `listen`.
+    /// Everything that was waiting at the relay is now in the vault. Printed by `listen`.
     CaughtUp,
-    /// An own message has a new state. Printed by `listen`.
+    /// The state of an outgoing message has changed. Printed by `listen`.
     Delivery(DeliveryLine),
-    /// Who has received and read an own message. Printed by `receipts`.
+    /// Who has received and read an outgoing message. Printed by `receipts`.
     Receipts(MessageReceipts),
-    /// A person has received or read own messages. Printed by `listen`.
+    /// A person has received or read this account's messages. Printed by `listen`.
     Receipt(ReceiptUpdate),
     /// A person started or stopped typing. Printed by `listen`.
     Typing(TypingUpdate),
-    /// When a person was connected last. Printed by `presence` and `listen`.
+    /// When a person was last online. Printed by `presence` and `listen`.
     Presence(Presence),
     /// What this account shares with others. Printed by `privacy`.
     Privacy(PrivacyLine),
-    /// How this device is woken. Printed by `wake show`, `wake set` and `wake off`.
+    /// The wake-up settings of this device. Printed by `wake show`, `wake set` and `wake off`.
     Wake(WakeLine),
-    /// How far a wake-up came. Printed by `wake test`.
+    /// How far a test wake-up got. Printed by `wake test`.
     WakeTest {
-        /// Each hop, up to the one that fails.
+        /// Each hop, up to the first one that failed.
         hops: Vec<WakeHop>,
     },
     /// A room was created or joined, or its members changed. Printed by `listen`.
@@ -340,7 +343,7 @@ pub enum Line {
         /// Name of the room, if it has one.
         name: Option<String>,
     },
-    /// A requested change of a room, and its state. Printed by `room add`, `remove`, `promote`, `demote`, `ban`,
+    /// A requested change to a room, and its state. Printed by `room add`, `remove`, `promote`, `demote`, `ban`,
     /// `unban`, `policy`, `transfer` and `admit`, and by `listen`.
     Change(ChangeStatus),
     /// Progress of a history transfer between two devices of the account. Printed by `link`, `device link` and
@@ -363,14 +366,14 @@ impl From<Message> for Line {
     }
 }
 
-/// How this device is woken.
+/// The wake-up settings of this device.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct WakeLine {
-    /// URL at the push service, or of the gateway; `null` if the device is not woken.
+    /// URL of the push service or gateway; `null` if wake-ups are off.
     pub endpoint: Option<String>,
     /// Minutes between two wake-ups.
     pub every: u32,
-    /// Times of each week without wake-ups, minutes from Monday 00:00 UTC.
+    /// Weekly periods without wake-ups, in minutes from Monday 00:00 UTC.
     pub quiet: Vec<QuietTime>,
     /// Number of muted rooms that never wake the device.
     pub muted_rooms: u64,
@@ -381,15 +384,15 @@ pub struct WakeLine {
 /// What this account shares with others.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PrivacyLine {
-    /// The conversation, as the command named it; `null` for the general settings.
+    /// The chat, as it was given in the command; `null` for the general settings.
     pub with: Option<String>,
     /// The settings that apply.
     #[serde(flatten)]
     pub privacy: Privacy,
-    /// Whether links that the user sends get a preview. It is the same in all conversations.
+    /// Whether links that the user sends get a preview. This setting applies to all chats.
     #[serde(default)]
     pub link_previews: bool,
-    /// Whether colleagues need no request, where the relay offers that. It is the same in all conversations.
+    /// Whether colleagues can skip the message request, if the relay supports that. This setting applies to all chats.
     #[serde(default)]
     pub colleagues: bool,
 }
@@ -412,9 +415,9 @@ pub struct BackupLine {
 pub enum BackupAction {
     /// It was written.
     Written,
-    /// It was checked, and can be restored.
+    /// The backup was verified, and can be restored.
     Verified,
-    /// It was restored.
+    /// The backup was restored.
     Restored,
 }
 
@@ -429,7 +432,8 @@ pub struct Registered {
     pub device: DeviceId,
     /// URL of the relay.
     pub relay_url: String,
-    /// The 24 words, which are shown only here. Empty if the relay had lost the account, and has it again.
+    /// The recovery phrase (24 words), which is shown only here. Empty if the account was registered again after the
+    /// relay had lost it.
     pub recovery_code: String,
 }
 
@@ -453,47 +457,47 @@ pub struct Enrolled {
 pub struct Moved {
     /// The new alias.
     pub alias: Alias,
-    /// The chats that have not followed yet. They do so by themselves.
+    /// The chats that have not followed the move yet. They will follow automatically.
     pub waiting: Vec<WaitingChat>,
 }
 
-/// What a relay wants before it takes an account. Repeat the move with the answer.
+/// The verification that a relay requires before it accepts an account. Repeat the move with the answer.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(tag = "step", rename_all = "kebab-case")]
 pub enum MoveProof {
-    /// It sends a one-time code. Answer with `send_code_to`.
+    /// The relay sends a one-time code. Answer with `send_code_to`.
     Address {
-        /// How it can send the code: `email`, `phone`.
+        /// How the relay can send the code: `email`, `phone`.
         channels: Vec<String>,
     },
-    /// It has sent the code. Answer with `code`.
+    /// The relay has sent the code. Answer with `code`.
     Code {
         /// Where the code was sent.
         address: String,
     },
-    /// The person signs in at the relay's organisation. Answer with `signing_in`.
+    /// The user must sign in with the relay's organisation. Answer with `signing_in`.
     SignIn {
         /// The page to open.
         url: String,
         /// The code to enter there.
         code: String,
-        /// Time between two answers, milliseconds.
+        /// Time to wait between two answers, in milliseconds.
         interval_ms: u64,
     },
-    /// The person has not signed in yet. Answer with `signing_in` again.
+    /// The user has not signed in yet. Answer with `signing_in` again.
     Waiting,
 }
 
 /// An account that was deleted.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct AccountDeleted {
-    /// The alias. No account gets it again.
+    /// The alias. It is never given to another account.
     pub alias: Alias,
     /// The account.
     pub account: AccountId,
-    /// When it was deleted.
+    /// When the account was deleted.
     pub deleted: Millis,
-    /// The folder that still has the history; `null` if it was deleted, and in JSON-RPC.
+    /// The folder that still contains the history; `null` if the folder was deleted, and always `null` in JSON-RPC.
     pub vault: Option<String>,
 }
 
@@ -504,7 +508,7 @@ pub struct RoomCreated {
     pub room: RoomId,
     /// Its name.
     pub name: String,
-    /// Whether only admins and owners write in it.
+    /// Whether only admins and owners can post in the room.
     pub announcement: bool,
     /// Whether the change is only stored on this device so far.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
@@ -519,40 +523,40 @@ pub struct RoomDetails {
     /// The room as `rooms` lists it.
     #[serde(flatten)]
     pub room: RoomSummary,
-    /// Its description.
+    /// The room's description.
     pub description: String,
-    /// Whether it has a picture.
+    /// Whether there is a picture.
     pub has_picture: bool,
     /// The picture, an image file.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub picture: Option<Base64>,
-    /// Its permissions, and the banned people.
+    /// The room's permissions and banned people.
     pub rules: Option<RoomRules>,
     /// The members, owners first.
     pub people: Vec<RoomMember>,
-    /// Changes that wait, oldest first.
+    /// Pending changes, oldest first.
     pub changes: Vec<ChangeStatus>,
-    /// The banned people of `rules`, with their names.
+    /// The banned people in `rules`, with their names.
     #[serde(default)]
     pub banned: Vec<NamedPerson>,
-    /// The people who wait for this device to let them in, in the order in which they asked.
+    /// The people whose join requests this device has to approve or decline, oldest request first.
     #[serde(default)]
     pub applicants: Vec<NamedPerson>,
-    /// What moves of the group or of its members have left to decide.
+    /// Decisions that are pending after the group or its members have moved.
     #[serde(default)]
     pub moves: RoomMoves,
-    /// The teams that it follows, and whether it is in the directory.
+    /// The teams that the group follows, and whether it is listed in the directory.
     #[serde(default)]
     pub organisation: RoomTeams,
 }
 
-/// A person with the name to show.
+/// A person with their display name.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct NamedPerson {
     /// The person.
     #[serde(flatten)]
     pub peer: PeerRef,
-    /// Their name; `null` while this device knows neither a name nor the address.
+    /// The display name; `null` while this device knows neither a name nor the address.
     pub shown: Option<ShownName>,
 }
 
@@ -569,7 +573,7 @@ pub struct RoomProfileLine {
     pub profile: RoomProfile,
 }
 
-/// A small picture of a file.
+/// A thumbnail of a file.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PreviewLine {
     /// The `local` of the message.
@@ -588,7 +592,7 @@ pub struct PictureLine {
     pub picture: Option<Base64>,
     /// Its media type.
     pub media_type: String,
-    /// Whether it is the small version, because the large one cannot be downloaded now.
+    /// Whether this is the small version, because the large version cannot be downloaded right now.
     pub reduced: bool,
     /// Path of the saved file.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -602,13 +606,13 @@ pub struct FilePartLine {
     pub message: u64,
     /// Number of the file in the message.
     pub file: u64,
-    /// Name, as the sender wrote it.
+    /// File name, as given by the sender.
     pub name: String,
     /// Media type, according to the sender.
     pub media_type: String,
-    /// Length of the whole file, bytes.
+    /// Length of the whole file, in bytes.
     pub size: u64,
-    /// Position in the file, bytes.
+    /// Position in the file, in bytes.
     pub offset: u64,
     /// The content from `offset` on. Empty at the end of the file.
     pub bytes: Base64,
@@ -632,18 +636,18 @@ pub struct SentLine {
     pub local: u64,
     /// The recipient: an alias, or the id of a group.
     pub to: String,
-    /// The broadcast list to which it was sent.
+    /// The broadcast list to which the message was sent.
     #[serde(default)]
     pub list: Option<String>,
-    /// Its room, if it has one.
+    /// The message's room, if it has one.
     pub room: Option<RoomId>,
     /// Its state.
     pub state: SentState,
-    /// Its id, once it is encrypted.
+    /// The message's id, once it is encrypted.
     pub id: Option<MessageId>,
-    /// Stable code of the reason.
+    /// Stable code for `reason`.
     pub code: Option<String>,
-    /// Why it waits or failed.
+    /// Why the message is waiting or has failed.
     pub reason: Option<String>,
 }
 
@@ -708,9 +712,9 @@ pub struct DeliveryLine {
     pub local: u64,
     /// `sealed`, `accepted` or `failed`.
     pub state: MessageState,
-    /// Its room, if it has one.
+    /// The message's room, if it has one.
     pub room: Option<RoomId>,
-    /// Stable code of the reason.
+    /// Stable code for `reason`.
     pub code: Option<String>,
     /// Why it failed.
     pub reason: Option<String>,

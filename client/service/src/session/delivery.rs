@@ -440,17 +440,18 @@ impl Delivery<'_> {
         let code = self.codes.remove(&local).or_else(|| obstacle.map(|obstacle| obstacle.code.clone()));
         let reason = message.reason.or_else(|| obstacle.map(|obstacle| obstacle.reason.clone()));
         if state == SentState::Failed && self.failure.is_none() {
-            let why = reason.clone().unwrap_or_else(|| "the relay did not take it".to_owned());
+            let why = reason.clone().unwrap_or_else(|| "the relay did not accept it".to_owned());
             let group =
                 message.room_name.as_deref().filter(|name| !name.is_empty() && message.peer.is_none());
             let name = group.map_or_else(|| to.clone(), legible_line);
             let mut what = if why.contains(&to) { why } else { format!("could not send to {name}: {why}") };
             if code.as_deref() == Some("file-gone") {
                 what = format!(
-                    "{what}. `posthouse save` of the original message asks the others for it; then forward it again"
+                    "{what}. Run `posthouse save` on the original message to request the file from the \
+                     other members, then forward it again"
                 );
             } else if !message.files.is_empty() {
-                what = format!("{what}. The files are kept: `posthouse retry {local}` sends them again");
+                what = format!("{what}. The files were kept: run `posthouse retry {local}` to resend them");
             }
             self.failure = Some(Failure::undelivered(code.as_deref().unwrap_or("refused"), what));
         }
@@ -463,12 +464,14 @@ impl Delivery<'_> {
         let why = if self.warned.contains(reason) { String::new() } else { format!(": {reason}") };
         match with_files {
             Some(_) if self.session.live().is_some() => {
-                format!("not sent yet{why}. It continues in the background")
+                format!("not sent yet{why}. Sending continues in the background")
             }
             Some(local) => {
-                format!("not sent yet{why}. `posthouse retry {local}` continues, and waits for the upload")
+                format!(
+                    "not sent yet{why}. Run `posthouse retry {local}` to continue and wait for the upload"
+                )
             }
-            None => format!("not sent yet{why}. It goes out with the next command that connects"),
+            None => format!("not sent yet{why}. It will be sent by the next command that connects"),
         }
     }
 }

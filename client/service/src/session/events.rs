@@ -28,9 +28,9 @@ pub(crate) async fn follow(
     chats: bool,
     output: &OutputSender,
 ) -> Result<(), Failure> {
-    let live = session
-        .live()
-        .ok_or_else(|| Failure::new(Exit::Other, "not-live", "nothing is live here: run `listen` again"))?;
+    let live = session.live().ok_or_else(|| {
+        Failure::new(Exit::Other, "not-live", "no live connection is running: run `listen` again")
+    })?;
     let (mut events, transfers) = (live.events(), session.client().transfers());
     let chats = if chats { Some((session.client().chat_changes().await?, session.client())) } else { None };
     output.line(Line::Listening { owner: false }).await?;
@@ -120,7 +120,7 @@ pub(crate) fn missed_events(missed: u64) -> Notice {
     Notice {
         code: "events-missed".to_owned(),
         detail: format!(
-            "{missed} events came faster than they were read; nothing is lost, see `inbox` and `history`"
+            "{missed} events arrived faster than they were read; nothing was lost: see `inbox` and `history`"
         ),
         alias: None,
         room: None,

@@ -71,7 +71,7 @@ impl Recipient {
         };
         if resolve::fits_room(session, named).await? {
             let message = format!(
-                "both a list and a room are meant by `{named}`: name the room by its id, or give the list another name with `list rename`"
+                "`{named}` matches both a list and a chat: use the chat's id, or rename the list with `list rename`"
             );
             return Err(Failure::usage("ambiguous-room", message));
         }

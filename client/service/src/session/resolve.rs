@@ -41,8 +41,9 @@ pub(crate) enum Named {
 /// The name is an address.
 pub(crate) fn check_name(name: &str) -> Result<(), Failure> {
     let Ok(alias) = address(name) else { return Ok(()) };
-    let message =
-        format!("`{name}` cannot be a name, because it is read as the address {alias}: choose another one");
+    let message = format!(
+        "`{name}` cannot be used as a name, because it would be read as the address {alias}: choose another name"
+    );
     Err(Failure::usage("name-is-address", message))
 }
 
@@ -74,7 +75,7 @@ pub(crate) async fn person(session: &VaultSession, named: &str) -> Result<Option
 /// # Errors
 /// The text is not a whole link.
 pub fn contact_link(typed: &str) -> Result<ContactLink, Failure> {
-    let message = "this is not a whole contact link: copy all of posthouse:contact/ALIAS/ACCOUNT";
+    let message = "this contact link is incomplete: copy all of posthouse:contact/ALIAS/ACCOUNT";
     typed.parse().map_err(|_| Failure::usage("bad-contact-link", message))
 }
 
@@ -281,7 +282,7 @@ pub(crate) async fn check_unquoted(session: &VaultSession, before: &str, text: &
         None => Ok(()),
         Some(name) => {
             let message =
-                format!("`{name}` is the name of a chat: put it in quotation marks, or the text after it");
+                format!("`{name}` is the name of a chat: put it in quotation marks, followed by the text");
             Err(Failure::usage("ambiguous-room", message))
         }
     }
@@ -348,7 +349,8 @@ fn find(rooms: Vec<RoomSummary>, named: &str) -> Result<RoomSummary, Failure> {
         }
         (None, _) => {
             let message = format!(
-                "there is no room `{named}` in this vault: see `rooms`; a person is named by an alias, such as bob@b.example"
+                "there is no chat `{named}` in this vault: see `rooms`; for a person, use their address, \
+                 such as bob@b.example"
             );
             Err(Failure::new(Exit::NotFound, "unknown-room", message))
         }
@@ -362,12 +364,13 @@ async fn unknown(session: &VaultSession, named: &str) -> Result<Failure, Failure
     let known = people.iter().flat_map(names_of).chain(rooms.iter().map(label));
     let hint = match named.rsplit_once(' ') {
         Some((name, number)) if number.parse::<u64>().is_ok() => {
-            format!(" (for a number of messages write `history {name} --limit {number}`).")
+            format!(" (to limit the number of messages, use `history {name} --limit {number}`).")
         }
         _ => did_you_mean(known, named),
     };
     let message = format!(
-        "there is no chat called {named} here{hint} `posthouse rooms` lists them; a person is named by an alias, such as bob@b.example"
+        "there is no chat called {named} here{hint} `posthouse rooms` lists your chats; for a person, use \
+         their address, such as bob@b.example"
     );
     let message = if hint.is_empty() { message.replacen(" here ", " here: ", 1) } else { message };
     Ok(Failure::new(Exit::NotFound, "unknown-room", message))
@@ -377,7 +380,7 @@ async fn unknown(session: &VaultSession, named: &str) -> Result<Failure, Failure
 fn ambiguous(named: &str, meant: impl Iterator<Item = String>) -> Failure {
     let list: Vec<String> = meant.collect();
     let message = format!(
-        "several conversations are meant by `{named}`: name a room by its id, and a person by their alias: {}",
+        "`{named}` matches several chats: use a group's id or a person's address: {}",
         list.join(", ")
     );
     Failure::usage("ambiguous-room", message)

@@ -59,7 +59,7 @@ pub(crate) async fn wait_for_decisions(
         is_waiting = true;
     }
     if is_waiting {
-        let message = "the next command that connects retries the change; `room show` shows its state";
+        let message = "the next command that connects will retry the change; `room show` shows its state";
         output.warn("waiting", message).await?;
     }
     Ok(changes.0.into_values().collect())
@@ -120,7 +120,7 @@ pub(crate) async fn send_or_queue(
     };
     let is_queued = client.is_queued(room).await?;
     if is_queued {
-        let reason = obstacle.unwrap_or_else(|| "the relay has not taken it".to_owned());
+        let reason = obstacle.unwrap_or_else(|| "the relay has not accepted it".to_owned());
         warn_not_sent(&reason, output).await?;
     }
     Ok(is_queued)
@@ -154,7 +154,7 @@ fn down_because(live: &LiveSync) -> Option<String> {
 }
 
 async fn warn_not_sent(reason: &str, output: &OutputSender) -> Result<(), Failure> {
-    let message = format!("not sent yet: {reason}. It goes out with the next command that connects");
+    let message = format!("not sent yet: {reason}. It will be sent by the next command that connects");
     output.warn("waiting", message).await
 }
 
@@ -262,7 +262,7 @@ pub(crate) fn check_refused(decided: &[ChangeStatus]) -> Result<(), Failure> {
     let Some(refused) = decided.iter().find(|status| status.state == ChangeState::Refused) else {
         return Ok(());
     };
-    let why = refused.reason.as_deref().unwrap_or("the room does not allow it");
+    let why = refused.reason.as_deref().unwrap_or("the group does not allow it");
     let message = format!("could not {}: {why}", refused.change);
     Err(Failure::new(Exit::Refused, "change-refused", message))
 }

@@ -143,7 +143,7 @@ impl VaultSession {
             Ok(_) => {
                 let secs = options.timeout.as_secs();
                 let message = format!(
-                    "not everything has arrived within {secs} s: run the command again, or give it a longer --timeout"
+                    "not everything arrived within {secs} s: run the command again, or use a longer --timeout"
                 );
                 output.warn("not-caught-up", message).await?;
                 Ok(false)
@@ -151,7 +151,9 @@ impl VaultSession {
             Err(error) => match error.category() {
                 Category::Auth | Category::Vault => Err(error.into()),
                 _ => {
-                    output.warn(error.code(), format!("{error}. Shown is what the vault holds")).await?;
+                    output
+                        .warn(error.code(), format!("{error}. Showing the data stored on this device"))
+                        .await?;
                     Ok(false)
                 }
             },
@@ -198,8 +200,8 @@ pub async fn wait_for_history(client: &Client, output: &OutputSender) -> Result<
                     }
                 }
                 Err(_) => {
-                    let message = "the history has not come over yet: it goes on by itself whenever both devices are connected, as with \
-                                   `posthouse listen`";
+                    let message = "the history has not been transferred yet: the transfer continues automatically \
+                         whenever both devices are connected, for example with `posthouse listen`";
                     return output.warn("history-waits", message).await;
                 }
             }
@@ -301,7 +303,9 @@ impl LiveSync {
         match settled.map(|state| state.map(|state| state.clone())) {
             Ok(Ok(ConnectionState::Up { .. })) => Ok(()),
             Ok(Ok(ConnectionState::Down { reason })) => {
-                output.warn("relay-not-running", format!("{reason}. Shown is what the vault holds")).await
+                output
+                    .warn("relay-not-running", format!("{reason}. Showing the data stored on this device"))
+                    .await
             }
             _ => {
                 let message = "not everything has arrived yet: the running `listen` is still syncing";

@@ -9,27 +9,27 @@ use serde::{Deserialize, Serialize};
 /// The relays of the current chats. A former relay may have kept what it has seen.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Audit {
-    /// The relays, the own one first.
+    /// The relays, with this account's relay first.
     pub relays: Vec<AuditedRelay>,
-    /// Warnings about the conduct of relays.
+    /// Warnings about the behaviour of relays.
     pub notices: Vec<AuditWarning>,
-    /// Domains for which the own relay names other keys than they do themselves.
+    /// Domains for which this account's relay reports keys that differ from those the domain publishes.
     pub contradicted: Vec<Domain>,
     /// Groups that follow a team, or are in the directory.
     #[serde(default)]
     pub groups: Vec<AuditedGroup>,
 }
 
-/// A group into which a relay can bring people.
+/// A group to which a relay can add people.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct AuditedGroup {
     /// The room.
     pub room: RoomId,
     /// Its name.
     pub name: String,
-    /// The relays whose teams it follows. They name its members.
+    /// The relays whose teams the group follows. These relays choose its members.
     pub named_by: Vec<Domain>,
-    /// Whether this account has given its name, its description and an invite link to its own relay.
+    /// Whether this account has given the group's name, description and an invite link to its own relay.
     pub listed: bool,
 }
 
@@ -38,23 +38,23 @@ pub struct AuditedGroup {
 pub struct AuditedRelay {
     /// Its domain.
     pub domain: Domain,
-    /// What it is to this account.
+    /// The relay's roles for this account.
     pub roles: Vec<RelayRole>,
-    /// The chats that it sees. It does not learn the names of groups, unless they are in its directory.
+    /// The chats that the relay sees. It does not learn the names of groups, unless they are listed in its directory.
     pub chats: Vec<SeenChat>,
-    /// The other people whom it sees in them: an alias, or the account's id where no alias is known.
+    /// The other people that the relay sees in those chats, by alias, or by account id if no alias is known.
     pub people: Vec<String>,
 }
 
-/// What a relay is to an account.
+/// A relay's role for an account.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum RelayRole {
     /// The account's own relay.
     Home,
-    /// Another relay in a chat of the account.
+    /// Another relay that takes part in one of the account's chats.
     Other,
-    /// It orders the changes of a chat.
+    /// The relay orders the changes of a chat.
     Hub,
 }
 
@@ -69,12 +69,12 @@ pub struct SeenChat {
     pub is_hub: bool,
 }
 
-/// A warning about the conduct of a relay.
+/// A warning about the behaviour of a relay.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct AuditWarning {
     /// What has happened.
     pub notice: ChatNotice,
-    /// The name of its account, if that is another person.
+    /// The display name of the account concerned, if that is another person.
     pub shown: Option<ShownName>,
     /// The warning in English.
     pub text: String,

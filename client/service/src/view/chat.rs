@@ -17,81 +17,83 @@ use super::serde_names::{self, chat_key};
 // A field with a default is absent if an earlier version has the vault open.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Chat {
-    /// Identifies it. Methods take it as `with` and `to`.
+    /// Identifies the chat. Pass it to methods as `with` or `to`.
     #[serde(rename = "key", with = "serde_names::conversation")]
     pub with: Conversation,
-    /// Sort key: the list is in ascending order of these strings. Pinned chats are first and archived ones last; within
-    /// each part the last used one is first. Chats without messages have equal keys, and keep their order.
+    /// Sort key: the list is in ascending order of these strings. Pinned chats come first and archived chats last;
+    /// within each section, the most recently used chat comes first. Chats without messages have equal keys, and keep
+    /// their order.
     pub order: String,
-    /// What it is called; `null` for a group without a name.
+    /// The chat's name; `null` for an unnamed group.
     pub name: Option<ShownName>,
-    /// Kind of its rooms.
+    /// Kind of the chat's rooms.
     #[serde(with = "serde_names::kind")]
     pub kind: RoomKind,
     /// Alias of the other person of a direct chat.
     pub alias: Option<Alias>,
     /// Account of the other person of a direct chat.
     pub account: Option<AccountId>,
-    /// Its rooms. A direct chat has none before its first message, and may have several.
+    /// The chat's rooms. A direct chat has none before its first message, and may have several.
     pub rooms: Vec<RoomId>,
-    /// State of the room that is in use, or else of the last used one.
+    /// State of the room that is in use, or else of the most recently used room.
     pub state: RoomState,
-    /// Reason of the state.
+    /// Reason for the state.
     pub reason: Option<String>,
-    /// Actions on its messages that its state, its rules or the user's role rule out.
+    /// Message actions that are unavailable because of the chat's state, its rules or the user's role.
     pub disabled: Vec<MessageAction>,
     /// Number of members.
     pub members: u64,
     /// Number of unread messages.
     pub unread: u64,
-    /// Whether it was marked as unread.
+    /// Whether the chat was marked as unread.
     pub marked_unread: bool,
-    /// The last message, also if it waits to be sent or has failed.
+    /// The last message, even if it is waiting to be sent or has failed.
     pub last: Option<MessageView>,
-    /// Time at which the other person of a direct chat was connected last.
+    /// Time at which the other person in a direct chat was last online.
     pub last_seen: Option<Millis>,
-    /// Time until which it is muted; `null` if that is over.
+    /// Time until which the chat is muted; `null` if it is not muted.
     pub muted_until: Option<Millis>,
-    /// Whether it is archived.
+    /// Whether the chat is archived.
     pub archived: bool,
-    /// The unfinished text, or an empty one.
+    /// The text of the draft; empty if there is none.
     pub draft: String,
-    /// The `local` of the message that the draft answers.
+    /// The `local` of the message that the draft replies to.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub draft_reply_to: Option<u64>,
-    /// Whether it belongs in the list. `chats` with `only` also returns the chat with a person that was removed, or has
-    /// not begun.
+    /// Whether the chat belongs in the chat list. `chats` with `only` also returns a direct chat that was removed from
+    /// the list, or has not started yet.
     #[serde(default = "yes")]
     pub listed: bool,
-    /// Whether it is pinned to the top of the list.
+    /// Whether the chat is pinned to the top of the list.
     #[serde(default)]
     pub pinned: bool,
-    /// Whether these are the notes to self. Their `key` is the own alias.
+    /// Whether this is the Note to self chat. Its `key` is this account's alias.
     #[serde(default)]
     pub is_self: bool,
     /// The user's role in a group: `member`, `admin` or `owner`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub role: Option<GroupRole>,
-    /// Whether the user can send a message. Not to a person who is blocked or deleted, not in a group that is over, and
-    /// not where the rules need a higher role.
+    /// Whether the user can send a message. False if the other person is blocked or deleted, if the group has ended, or
+    /// if the rules require a higher role.
     #[serde(default = "yes")]
     pub may_write: bool,
     /// Number of unread messages that mention the user. They count even if the chat is muted.
     #[serde(default)]
     pub mentions: u64,
-    /// Number of people who wait for the user to let them in.
+    /// Number of join requests that are waiting for the user's decision.
     #[serde(default)]
     pub applicants: u64,
     /// Whether the user is asked to follow a move of the group.
     #[serde(default)]
     pub move_offered: bool,
-    /// Number of own messages that have failed.
+    /// Number of outgoing messages that have failed.
     #[serde(default)]
     pub failed: u64,
-    /// Whether the other person has neither accepted nor answered the first message, as far as this device knows. Never for a colleague.
+    /// Whether the other person has neither accepted nor replied to the first message, as far as this device knows.
+    /// Never true for a colleague.
     #[serde(default)]
     pub awaits_acceptance: bool,
-    /// Whether it is a chat from another program that can only be read. Its `state` is `left`.
+    /// Whether this is a read-only chat that was imported from another messenger. Its `state` is `left`.
     #[serde(default)]
     pub imported: bool,
 }

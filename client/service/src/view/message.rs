@@ -21,20 +21,21 @@ pub struct MessageView {
     /// The message.
     #[serde(flatten)]
     pub message: Message,
-    /// The `key` of its chat.
+    /// The `key` of the message's chat.
     #[serde(serialize_with = "serde_names::optional_conversation")]
     pub chat: Option<Conversation>,
-    /// Sort key: a timeline is in ascending order of these strings. Only compare it.
+    /// Sort key: a timeline is in ascending order of these strings. Use it only for comparisons.
     pub order: String,
     /// The time to show.
     pub time: Millis,
     /// What it shows.
     pub content: MessageContent,
-    /// Its `text` with formatting, links and mentions. Absent if it has none: then show `text`.
+    /// The message's `text` with formatting, links and mentions. Absent if it has none of these; in that case, show
+    /// `text`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub blocks: Option<Vec<Block>>,
-    /// Its `text` for rows and notifications: without markup, with names for mentions, and with spoilers masked. Absent if
-    /// that is `text`.
+    /// The message's `text` for list rows and notifications: without markup, with names for mentions, and with spoilers
+    /// masked. Absent if it would equal `text`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub plain: Option<String>,
     /// The same as `plain`, for the quoted text in `answers`.
@@ -42,11 +43,11 @@ pub struct MessageView {
     pub quote_plain: Option<String>,
     /// Question, answers and votes, if `content` is `poll`.
     pub poll: Option<Poll>,
-    /// The reactions by kind, without the votes of a poll.
+    /// The reactions, grouped by kind. Poll votes are not included.
     pub reaction_groups: Vec<ReactionGroup>,
-    /// How far an own message has come.
+    /// Delivery progress of an outgoing message.
     pub progress: Option<Progress>,
-    /// What can be done with it, unless its chat lists the action in `disabled`.
+    /// The actions available for the message, unless its chat lists an action in `disabled`.
     pub actions: Vec<MessageAction>,
 }
 
@@ -54,19 +55,19 @@ pub struct MessageView {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum MessageContent {
-    /// Its `text`, and its `files` if it has any.
+    /// The message's `text`, and its `files` if it has any.
     Text,
-    /// Its `files`, which have no caption. If it is `opened`, a note that they are gone.
+    /// The message's `files`, which have no caption. If it is `opened`, a note that the files are gone.
     Files,
     /// Its `poll`.
     Poll,
-    /// An event in the room: `news`, or in words `text`.
+    /// An event in the room: `news` has it as data, and `text` as a sentence.
     Event,
-    /// A note that it was deleted for everybody.
+    /// A note that the message was deleted for everyone.
     Deleted,
-    /// A note that it could not be decrypted, with the `reason`.
+    /// A note that the message could not be decrypted, with the `reason`.
     Undecryptable,
-    /// A note that this version cannot show it.
+    /// A note that this version cannot show the message.
     Unsupported,
 }
 
@@ -79,17 +80,17 @@ pub struct ReactionGroup {
     pub people: Vec<PeerRef>,
 }
 
-/// How far an own message has come.
+/// Delivery progress of an outgoing message.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Progress {
-    /// The relay does not have it yet.
+    /// The relay does not have the message yet.
     Waiting,
-    /// It was not delivered, or not to everybody.
+    /// The message was not delivered, or not to everyone.
     Failed,
-    /// The relay has stored it.
+    /// The relay has stored the message.
     Sent,
-    /// Every recipient has received it.
+    /// Every recipient has received the message.
     Delivered,
     /// Every recipient has read it.
     Read,
@@ -119,9 +120,9 @@ pub enum MessageAction {
     Retry,
     /// The method `receipts`.
     Receipts,
-    /// The method `delete`, for an own message.
+    /// The method `delete`, for one of this account's messages.
     Delete,
-    /// The method `delete`, for another member's message in a group. It needs the role of an admin.
+    /// The method `delete`, for another member's message in a group. It requires the admin role.
     Moderate,
     /// The method `delete` with `here`.
     DeleteHere,

@@ -18,7 +18,7 @@ pub struct Poll {
 /// An answer of a poll.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct PollAnswer {
-    /// Its number, from 1: the `option` of `vote`.
+    /// The answer's number, starting at 1. Pass it to `vote` as `option`.
     pub number: u64,
     /// The answer, without its number.
     pub text: String,

@@ -98,7 +98,7 @@ fn own_folder(folder: &Path, profile: &Path) -> io::Result<()> {
 fn check_folder(folder: &Path, profile: &Path) -> io::Result<()> {
     let (found, own) = (fs::symlink_metadata(folder)?, fs::metadata(profile)?);
     if !found.is_dir() || found.uid() != own.uid() || found.mode() & 0o077 != 0 {
-        let message = format!("{} is not a folder of yours alone: remove it", folder.display());
+        let message = format!("{} is not a folder that only you can access: remove it", folder.display());
         return Err(io::Error::new(io::ErrorKind::PermissionDenied, message));
     }
     Ok(())

@@ -9,17 +9,17 @@ use serde::Serialize;
 pub struct Block {
     /// What it is.
     pub kind: BlockKind,
-    /// Number of quotes that it is in.
+    /// Number of quotes that the block is nested in.
     pub quote: u8,
-    /// Number of lists that it is in: 1 for an item of the outermost list, 0 for all that is no item.
+    /// Number of lists that the block is nested in: 1 for an item of the outermost list, 0 if it is not a list item.
     pub level: u8,
-    /// What stands before an item: `•`, or its number as typed, such as `3.`.
+    /// The marker of a list item: `•`, or its number as typed, such as `3.`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub marker: Option<String>,
-    /// The language that the author named for a block of code.
+    /// The language that the author specified for a code block.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub language: Option<String>,
-    /// Its text. A paragraph without spans is an empty line.
+    /// The block's text. A paragraph without spans is an empty line.
     pub spans: Vec<Span>,
 }
 
@@ -40,26 +40,26 @@ pub enum BlockKind {
 pub struct Span {
     /// The text to show. A line break is a line feed.
     pub text: String,
-    /// Whether it is bold.
+    /// Whether the text is bold.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub bold: bool,
-    /// Whether it is italic.
+    /// Whether the text is italic.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub italic: bool,
-    /// Whether it is struck through.
+    /// Whether the text is struck through.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub struck: bool,
-    /// Whether it is code within a line.
+    /// Whether the text is inline code.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub code: bool,
-    /// Whether it is hidden until the reader asks for it.
+    /// Whether the text is hidden until the reader reveals it.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub spoiler: bool,
-    /// Where it leads, in ASCII: an `http`, `https`, `mailto` or `posthouse:` link. If `text` does not say so, the
-    /// next span does.
+    /// The link target, in ASCII: an `http`, `https`, `mailto` or `posthouse:` link. If `text` does not show the
+    /// target, the next span does.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub link: Option<String>,
-    /// The person whom it mentions. Then `text` is `@` and their name.
+    /// The person mentioned. If this is set, `text` is `@` followed by their name.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub mention: Option<SpanMention>,
 }
