@@ -9,7 +9,7 @@ use posthouse_spec::peer::hello::PeerRule;
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum PeerError {
     /// The domain's manifest was not found or is invalid.
-    #[error("no relay can be found and trusted for {domain}: {why}")]
+    #[error("cannot find a trusted relay for {domain}: {why}")]
     Unknown {
         /// The domain.
         domain: Domain,
@@ -25,7 +25,7 @@ pub enum PeerError {
         why: String,
     },
     /// The other relay refused, or this relay refused the other one.
-    #[error("a rule was broken between this relay and {domain} ({rule}): {detail}")]
+    #[error("a protocol rule was broken between this relay and {domain} ({rule}): {detail}")]
     Refused {
         /// The relay.
         domain: Domain,
@@ -36,7 +36,7 @@ pub enum PeerError {
     },
     /// This relay was at its limit of connections or dials and did not try. The state of the other
     /// relay is unknown.
-    #[error("this relay is at a limit and cannot dial {domain} now: {why}")]
+    #[error("this relay has reached a limit and cannot connect to {domain} now: {why}")]
     AtCapacity {
         /// The relay.
         domain: Domain,
@@ -86,7 +86,7 @@ impl PeerError {
 pub enum BindError {
     /// A listen address is invalid.
     #[error(
-        "`{address}` is not an address to listen on for peers: write it like \
+        "`{address}` is not a valid listen address for other relays: use the form \
          /ip4/0.0.0.0/udp/6481/quic-v1 ({why})"
     )]
     Address {
@@ -97,8 +97,8 @@ pub enum BindError {
     },
     /// The operating system refused to listen.
     #[error(
-        "cannot listen for other relays on {address} ({why}): if another program has that port, \
-         stop it, or choose another address with --peer-listen"
+        "cannot listen for other relays on {address} ({why}): if another program is using that port, stop \
+         it, or choose another address with --peer-listen"
     )]
     Listen {
         /// The address.

@@ -44,7 +44,7 @@ fn check_says_in_words_what_is_wrong() {
     let table: [(&str, &[&str]); 20] = [
         ("domain = \"Not A Domain\"", &["domain", "is not a domain"]),
         ("domian = \"a.example\"", &["no key `domian`", "did you mean `domain`?"]),
-        ("domain = ", &["is not TOML"]),
+        ("domain = ", &["is not valid TOML"]),
         ("registration = \"everybody\"", &["registration", "none of open, invite, code, sign-in, closed"]),
         ("public_url = \"ftp://a.example\"", &["public_url", "not a URL"]),
         ("public_url = \"http://a.example\"", &["public_url", "plain HTTP"]),
@@ -52,16 +52,16 @@ fn check_says_in_words_what_is_wrong() {
         ("[http]\nlisten = \"0.0.0.0:6480\"", &["http.listen", "plain HTTP", "certificate"]),
         ("[http]\ncertificate = \"cert.pem\"", &["http.certificate", "`http.key` is not"]),
         ("[http]\ncertificate = \"no.pem\"\nkey = \"no.pem\"", &["http.certificate", "no.pem"]),
-        ("[http]\ncertificate = \"empty.pem\"\nkey = \"empty.pem\"", &["holds no certificate"]),
+        ("[http]\ncertificate = \"empty.pem\"\nkey = \"empty.pem\"", &["contains no certificate"]),
         ("[http]\nmax_connections = 0", &["http.max_connections"]),
-        (&taken, &["http.listen", "another program has the TCP port"]),
-        ("[peers]\nlisten = \"203.0.113.7:6481\"", &["peers.listen", "cannot be had"]),
+        (&taken, &["http.listen", "another program is using the TCP port"]),
+        ("[peers]\nlisten = \"203.0.113.7:6481\"", &["peers.listen", "cannot be opened"]),
         ("[peers]\npolicy = \"maybe\"", &["peers.policy", "open, allow, deny"]),
         ("[peers]\nannounce = [\"a.example:6481\"]", &["peers.announce", "multiaddress"]),
         ("[peers]\noverrides = \"absent.toml\"", &["peers.overrides", "cannot be read"]),
         ("[peers]\noverrides = \"bad.toml\"", &["`no domain` is not a domain", "is not a URL"]),
         ("data = \"file/data\"", &["data", "cannot be written"]),
-        ("[log]\nlevel = \"verbose\"", &["log.level", "`verbose` is not a level"]),
+        ("[log]\nlevel = \"verbose\"", &["log.level", "`verbose` is not a log level"]),
     ];
     for (config, words) in table {
         let (fine, text) = check(folder.path(), config);
@@ -91,13 +91,13 @@ fn check_says_with_whom_the_relay_federates() {
     let folder = tempfile::tempdir().unwrap();
     let free = "[http]\nlisten = \"127.0.0.1:0\"\n[peers]\nlisten = \"127.0.0.1:0\"";
     for (policy, words) in [
-        ("", "with everybody but those that `peers deny` names"),
-        ("policy = \"deny\"\ndomains = [\"b.example\"]", "with everybody but b.example, and those"),
+        ("", "with all relays except those blocked by `peers deny`"),
+        ("policy = \"deny\"\ndomains = [\"b.example\"]", "with all relays except b.example and those"),
         (
             "policy = \"allow\"\ndomains = [\"b.example\", \"c.example\"]",
-            "only with the domains that are listed (b.example, c.example)",
+            "only with the listed domains (b.example, c.example)",
         ),
-        ("policy = \"allow\"", "only with the domains that are listed (none yet)"),
+        ("policy = \"allow\"", "only with the listed domains (none yet)"),
     ] {
         let (fine, text) = check(folder.path(), &format!("{free}\n{policy}"));
         assert!(fine && text.contains(words), "{policy}: {text}");
@@ -128,15 +128,15 @@ fn check_judges_certificates() {
         folder.path(),
         "[http]\nlisten = \"127.0.0.1:0\"\ntrusted_proxies = [\"private\"]\n[peers]\nlisten = \"127.0.0.1:0\"",
     );
-    assert!(fine && text.contains("choose the address that limits count them by"), "{text}");
+    assert!(fine && text.contains("forge their address to evade rate limits"), "{text}");
     let open = config("cert.pem", "key.pem").replace("127.0.0.1:0", "0.0.0.0:0");
     let (fine, text) = check(folder.path(), &open);
-    assert!(fine && text.contains("choose the address that limits count them by"), "{text}");
+    assert!(fine && text.contains("forge their address to evade rate limits"), "{text}");
     let (fine, text) =
         check(folder.path(), &open.replace("certificate", "trusted_proxies = []\ncertificate"));
     assert!(fine && !text.contains("trusted_proxies"), "{text}");
     let (fine, text) = check(folder.path(), &config("cert.pem", "other.pem"));
-    assert!(!fine && text.contains("is not the one of the certificate"), "{text}");
+    assert!(!fine && text.contains("does not match the certificate"), "{text}");
     let (fine, text) = check(folder.path(), &config("old.pem", "key.pem"));
     assert!(!fine && text.contains("not valid now"), "{text}");
 }
@@ -163,7 +163,7 @@ fn init_overwrites_nothing_and_its_file_is_fine() {
     let checked = program(folder.path()).args(["check", "--config", "relay.toml"]).output().unwrap();
     assert!(checked.status.success(), "{}", said(&checked));
     let again = init();
-    assert!(!again.status.success() && said(&again).contains("overwrites nothing"), "{}", said(&again));
+    assert!(!again.status.success() && said(&again).contains("never overwrites"), "{}", said(&again));
 }
 
 #[test]
@@ -211,7 +211,7 @@ fn serve_without_any_configuration_works_and_ends_on_sigterm() {
     assert!(line.contains(http) && ready["domain"] == "localhost", "{line} {ready}");
     assert!(ready["peers"][0].as_str().unwrap().contains("/udp/"), "{ready}");
     let checked = program(folder.path()).arg("check").output().unwrap();
-    assert!(checked.status.success() && said(&checked).contains("a relay runs"), "{}", said(&checked));
+    assert!(checked.status.success() && said(&checked).contains("a relay is running"), "{}", said(&checked));
 
     let second = program(folder.path())
         .args(["serve", "--listen", "127.0.0.1:0", "--peer-listen", "127.0.0.1:0"])

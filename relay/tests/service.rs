@@ -157,7 +157,7 @@ async fn a_relay_is_the_same_from_whatever_folder_it_is_started() {
     assert!(log.contains("MADE NEW KEYS") && log.contains(data.to_str().unwrap()), "{log}");
     // Now both folders contain data, and the relay refuses to choose.
     let both = program(&service, &["serve", "--config", config]).output().unwrap();
-    assert!(!both.status.success() && said(&both).contains("write the full path"), "{}", said(&both));
+    assert!(!both.status.success() && said(&both).contains("set `data` to the full path"), "{}", said(&both));
 }
 
 /// A small file system, which is unmounted at the end of the test. Only root may mount one.

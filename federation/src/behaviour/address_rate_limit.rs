@@ -33,7 +33,7 @@ const LOCAL_FACTOR: u64 = 10;
 
 /// Error for a connection that exceeds the rate limit.
 #[derive(Debug, thiserror::Error)]
-#[error("too many connections come from this address")]
+#[error("too many connections from this address")]
 struct RateLimited;
 
 /// Network behaviour that refuses inbound connections above the rate limit.

@@ -61,7 +61,7 @@ pub(super) fn may_dial(address: &Multiaddr, allow_private: bool) -> bool {
 
 /// Error for a dial that the policy refuses.
 #[derive(Debug, thiserror::Error)]
-#[error("dials on behalf of other nodes may go only to known relays at public addresses")]
+#[error("dials on behalf of other nodes are only allowed to known relays at public addresses")]
 struct DialDenied;
 
 /// Network behaviour that checks every outbound dial.

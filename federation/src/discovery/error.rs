@@ -13,7 +13,7 @@ pub enum DiscoveryError {
     #[error(transparent)]
     Overrides(#[from] OverridesError),
     /// The URL in the overrides file cannot be used.
-    #[error("the overrides file names {url}, which cannot be used: {why}")]
+    #[error("the URL {url} in the overrides file cannot be used: {why}")]
     Url {
         /// The URL.
         url: String,

@@ -150,7 +150,7 @@ fn checked(base: &str, path: &str) -> Result<Url, DiscoveryError> {
     match url.scheme() {
         "https" => Ok(url),
         "http" if is_loopback_host(&url) => Ok(url),
-        "http" => refuse("plain HTTP is for this machine only; use https"),
+        "http" => refuse("plain HTTP is only allowed on this machine; use https"),
         _ => refuse("the scheme must be https, or http for this machine"),
     }
 }

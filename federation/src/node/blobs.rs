@@ -64,7 +64,7 @@ impl BlobDownload {
             BlobFrame::Part(bytes) => Ok(bytes.into_bytes()),
             BlobFrame::Refused(refusal) => Err(unreachable(&self.session, refusal.detail)),
             BlobFrame::Found(_) | BlobFrame::Rejected(_) => {
-                Err(unreachable(&self.session, "it sent something else than the chunk"))
+                Err(unreachable(&self.session, "it sent something other than the requested chunk"))
             }
         }
     }
@@ -97,7 +97,10 @@ pub(super) async fn request(
     // The semaphore is never closed, so a permit is always granted.
     let permits = Arc::clone(&connector.peers.peer(domain).blobs);
     let Ok(permit) = permits.acquire_owned().await else {
-        return Err(PeerError::AtCapacity { domain: domain.clone(), why: "the node is ending".to_owned() });
+        return Err(PeerError::AtCapacity {
+            domain: domain.clone(),
+            why: "the node is shutting down".to_owned(),
+        });
     };
     let session = connector.session(domain).await?;
     if session.version < BLOB_VERSION {

@@ -72,7 +72,8 @@ impl ConductTable {
     pub(crate) fn cut_off(&self, domain: &Domain, now: Millis) -> Option<Violation> {
         let Treatment::CutOff(until) = self.treatment(domain, now) else { return None };
         let seconds = (until.0 - now.0).div_ceil(1_000);
-        let detail = format!("{domain} broke too many rules and is cut off: try again in {seconds} s");
+        let detail =
+            format!("{domain} is cut off because it broke too many protocol rules: try again in {seconds} s");
         Some(Violation::new(PeerRule::CutOff, detail))
     }
 

@@ -244,7 +244,9 @@ impl Connector {
             match tokio::time::timeout(timeout, dialling).await {
                 Ok(Some(reached)) => return Ok(reached),
                 Ok(None) => {}
-                Err(_) => tried.push(format!("its addresses: no answer within {} s", timeout.as_secs())),
+                Err(_) => {
+                    tried.push(format!("none of its addresses answered within {} s", timeout.as_secs()))
+                }
             }
         }
         for through in circuits.into_iter().flat_map(|through| through.iter()) {
@@ -254,7 +256,7 @@ impl Connector {
             }
         }
         if tried.is_empty() {
-            tried.push("its manifest lists no node that is valid by the clock of this relay".into());
+            tried.push("its manifest lists no node that is valid according to this relay's clock".into());
         }
         let (domain, why) = (domain.clone(), tried.join("; "));
         Err(if at_capacity {

@@ -23,7 +23,7 @@ impl DialFailure {
             }
             DialError::NoAddresses => "its manifest names no address that can be dialled".to_owned(),
             DialError::WrongPeerId { obtained, address } => {
-                format!("at {address} another node answers ({obtained})")
+                format!("a different node answers at {address} ({obtained})")
             }
             DialError::Transport(failures) => {
                 let each = failures.iter().map(|(address, error)| format!("{address}: {}", cause(error)));

@@ -189,8 +189,9 @@ impl Directory {
     /// failed recently.
     async fn stranger_permit(&self, what: &LookupKey) -> Result<SemaphorePermit<'_>, Violation> {
         let permit = tokio::time::timeout(STRANGER_TIMEOUT, self.stranger_permits.acquire()).await;
-        let busy =
-            || Violation::new(PeerRule::Unavailable, "too many unknown relays connect at once: try again");
+        let busy = || {
+            Violation::new(PeerRule::Unavailable, "too many unknown relays are connecting at once: try again")
+        };
         let permit = permit.ok().and_then(Result::ok).ok_or_else(busy)?;
         match self.failures.recent(what, self.local.now()) {
             Some(why) => Err(Violation::new(
@@ -280,8 +281,8 @@ impl AdoptError {
         match self {
             Self::Fault(fault) => fault.to_string(),
             Self::Frozen(seq) => format!(
-                "there are two manifests for its position {seq}; newer ones are refused until the operator \
-                 of this relay has found out which one is right and has pinned it again"
+                "it has two different manifests with the number {seq}; newer manifests are rejected until \
+                 this relay's operator finds out which one is correct and repins it"
             ),
             Self::Links(error) => format!("links of its manifest chain cannot be fetched: {error}"),
             Self::Host(error) => format!("this relay's store failed: {error}"),

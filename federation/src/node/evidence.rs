@@ -152,10 +152,10 @@ impl Directory {
             metrics::counter!("posthouse_manifest_evidence_total").increment(1);
             tracing::error!(
                 rule = "equivocation", %domain, %seq,
-                "there are two signed manifests for one position of this relay: either its data folder was \
-                 restored from a copy, or an attacker has its root key; the pinned manifest stays in force, \
-                 and newer ones are refused until you have asked its operator which one is right and have \
-                 pinned it again"
+                "this relay has two different signed manifests with the same number. Either its data \
+                 folder was restored from a copy, or an attacker has its root key. The pinned manifest \
+                 stays in effect, and newer manifests are rejected. Ask its operator which manifest is \
+                 correct, then run `posthouse-relay peers repin`"
             );
         }
         Ok(AdoptError::Fault(ManifestFault::Equivocation(seq)))

@@ -335,8 +335,8 @@ fn check_clock(local: &Domain, ours: Millis, other: &Domain, theirs: Millis) -> 
     }
     let how = if theirs > ours { "ahead of" } else { "behind" };
     let detail = format!(
-        "the clock of {other} is {} s {how} the clock of {local}; {} s are allowed. \
-         Set the one that is wrong",
+        "the clock of {other} is {} s {how} the clock of {local}; {} s are allowed. Correct the clock that \
+         is wrong",
         apart / 1000,
         MAX_CLOCK_SKEW_MS / 1000
     );

@@ -22,7 +22,8 @@ const MIB: usize = 1024 * 1024;
 pub enum Obstacle {
     /// The size of the memory is unknown, so connections are not limited by it.
     #[error(
-        "the size of the machine's memory cannot be read, so it does not limit the connections of other relays"
+        "the size of the machine's memory cannot be read, so connections from other relays are not limited \
+         by memory use"
     )]
     MemoryUnknown,
     /// The process uses too much memory.
@@ -39,7 +40,7 @@ pub enum Obstacle {
     #[error("new connections with other relays are refused: {0}")]
     Connections(String),
     /// A listening socket cannot accept connections.
-    #[error("connections of other relays cannot be accepted: {0}")]
+    #[error("connections from other relays cannot be accepted: {0}")]
     Accept(String),
     /// A listening socket was closed by an error.
     #[error("a port for other relays was closed: {0}")]
@@ -57,8 +58,8 @@ impl Obstacle {
             Self::Memory { .. } => {
                 "give the machine or the container more memory, or lower http.max_connections"
             }
-            Self::Connections(_) => "if this lasts, block the addresses that open so many connections",
-            Self::Accept(_) => "raise the limit of open files, such as LimitNOFILE of the systemd unit",
+            Self::Connections(_) => "if this continues, block the addresses that open so many connections",
+            Self::Accept(_) => "raise the open file limit, for example LimitNOFILE in the systemd unit",
             Self::PortClosed(_) => "restart the relay",
         }
     }

@@ -35,7 +35,7 @@ pub(crate) async fn maintain_reservation(connector: Connector, through: Domain) 
             }
             Err(why) => why,
         };
-        tracing::warn!(%through, why, "no reservation; it is requested again");
+        tracing::warn!(%through, why, "could not reserve a circuit; retrying");
         reachability.set_reservation(&through, None, Some(why));
         let again = backoff.handle_failure(connector.local.now(), rand::random());
         let wait = Duration::from_millis(again.0.saturating_sub(connector.local.now().0));

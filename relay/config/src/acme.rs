@@ -99,24 +99,24 @@ impl AcmeConfig {
     ) -> Option<AcmeSettings> {
         let Some(authority) = &self.authority else {
             if *self != Self::default() {
-                let fix = "write authority = \"letsencrypt\", or remove the other lines of [acme]";
-                form.wrong("acme.authority", "no certificate authority is named", fix);
+                let fix = "set authority = \"letsencrypt\", or remove the other lines in [acme]";
+                form.wrong("acme.authority", "no certificate authority is set", fix);
             }
             return None;
         };
         let directory = if authority == LETS_ENCRYPT.0 { LETS_ENCRYPT.1 } else { authority };
         if !directory.starts_with("https://") {
-            let fix =
-                "write \"letsencrypt\", or the URL of a directory, such as https://ca.example/acme/directory";
-            form.wrong("acme.authority", format!("`{authority}` is no certificate authority"), fix);
+            let fix = "use \"letsencrypt\", or the URL of an ACME directory, such as \
+                 https://ca.example/acme/directory";
+            form.wrong("acme.authority", format!("`{authority}` is not a certificate authority"), fix);
         }
         let names =
             if self.names.is_empty() { default_names(domain, public_url) } else { self.names.clone() };
         for name in &names {
             if let Err(error) = Domain::written(name) {
-                form.wrong("acme.names", error.to_string(), "write DNS names, such as \"a.example\"");
+                form.wrong("acme.names", error.to_string(), "use DNS names, such as \"a.example\"");
             } else if directory == LETS_ENCRYPT.1 && names_loopback(name) {
-                let what = format!("only this machine knows the name {name}, so no authority can confirm it");
+                let what = format!("{name} is a local name, so no certificate authority can verify it");
                 form.wrong(
                     "acme.authority",
                     what,
@@ -151,11 +151,11 @@ impl AcmeConfig {
         };
         let Secret(text) = Secret::read("acme.eab_key_file", path, form)?;
         let Ok(key) = URL_SAFE_NO_PAD.decode(text.trim_end_matches('=')) else {
-            let what = format!("{} has no key in base64url", path.display());
+            let what = format!("{} does not contain a base64url key", path.display());
             form.wrong(
                 "acme.eab_key_file",
                 what,
-                "write only the HMAC key into it, as the authority shows it",
+                "put only the HMAC key in the file, exactly as the certificate authority shows it",
             );
             return None;
         };
@@ -210,8 +210,8 @@ mod tests {
                 "base64url",
             ),
             (only_id, "a.example", "needs an id and a key"),
-            (of(Some("lets encrypt"), &[]), "a.example", "no certificate authority"),
-            (of(Some("letsencrypt"), &[]), "localhost", "only this machine knows"),
+            (of(Some("lets encrypt"), &[]), "a.example", "not a certificate authority"),
+            (of(Some("letsencrypt"), &[]), "localhost", "is a local name"),
             (of(Some("letsencrypt"), &["a b"]), "a.example", "acme.names"),
             (of(None, &["a.example"]), "a.example", "authority = \"letsencrypt\""),
         ] {

@@ -19,8 +19,8 @@ impl AdminConfig {
     pub(super) fn settings(&self, has_tls: bool, form: &mut Form) -> Option<SocketAddr> {
         let listen = form.address("admin.listen", self.listen.as_ref()?)?;
         if !has_tls && !listen.ip().is_loopback() {
-            let what = format!("plain HTTP at {listen} would show tokens to the network");
-            let fix = "listen at 127.0.0.1, or give the relay a certificate";
+            let what = format!("plain HTTP at {listen} would expose tokens to the network");
+            let fix = "listen on 127.0.0.1, or give the relay a certificate";
             form.wrong("admin.listen", what, fix);
         }
         Some(listen)

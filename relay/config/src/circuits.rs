@@ -27,15 +27,18 @@ impl CircuitsConfig {
     pub(super) fn settings(&self, own: &str, problems: &mut Vec<Problem>) -> Circuits {
         let through = relays("circuits.through", &self.through, own, problems);
         if through.len() > MAX_CIRCUITS {
-            let what = format!("{} relays are more than the {MAX_CIRCUITS} of a manifest", through.len());
-            problems.push(Problem::new("circuits.through", what, "name fewer"));
+            let what = format!(
+                "{} relays are listed, but a manifest can hold at most {MAX_CIRCUITS}",
+                through.len()
+            );
+            problems.push(Problem::new("circuits.through", what, "shorten the list"));
         }
         let offer_to: BTreeSet<Domain> =
             relays("circuits.offer_to", &self.offer_to, own, problems).into_iter().collect();
         if !self.offer && !self.offer_to.is_empty() {
             problems.push(Problem::new(
                 "circuits.offer_to",
-                "it names relays, but circuits.offer is false",
+                "it lists relays, but circuits.offer is false",
                 "set circuits.offer = true, or empty the list",
             ));
         }
@@ -69,6 +72,6 @@ mod tests {
         assert!(problems(|c| c.through = vec!["a.example".into()])[0].contains("this relay itself"));
         assert!(problems(|c| c.offer_to = vec!["b.example".into()])[0].contains("circuits.offer is false"));
         let many = (0..=MAX_CIRCUITS).map(|n| format!("p{n}.example")).collect();
-        assert!(problems(|c| c.through = many)[0].contains("more than"));
+        assert!(problems(|c| c.through = many)[0].contains("can hold at most"));
     }
 }

@@ -62,19 +62,19 @@ impl StoreConfig {
             secret.as_ref().map_or("", |secret| &secret.0),
         );
         found
-            .map_err(|why| form.wrong("store.url", why, "write it as postgres://user@host:5432/database"))
+            .map_err(|why| form.wrong("store.url", why, "use the form postgres://user@host:5432/database"))
             .ok()
     }
 
     fn secret(&self, form: &mut Form) -> Option<Secret> {
         let (key, fix) = (
             "store.secret_file",
-            "make one with `head -c 32 /dev/urandom | base64 > FILE`, the same for all nodes",
+            "create one with `head -c 32 /dev/urandom | base64 > FILE`, and use the same file on all nodes",
         );
         let Some(path) = &self.secret_file else {
             form.wrong(
                 key,
-                "a store in PostgreSQL needs a secret, which encrypts the relay's keys there",
+                "a PostgreSQL store needs a secret to encrypt the relay's keys in the database",
                 fix,
             );
             return None;
@@ -90,7 +90,11 @@ impl StoreConfig {
 impl ClusterConfig {
     pub(super) fn settings(&self, form: &mut Form) -> Option<ClusterSettings> {
         if self.listen.is_none() && self.announce.is_some() {
-            form.wrong("cluster.announce", "it is set, but `cluster.listen` is not", "set that, too");
+            form.wrong(
+                "cluster.announce",
+                "it is set, but `cluster.listen` is not",
+                "set `cluster.listen` as well",
+            );
         }
         let listen = form.address("cluster.listen", self.listen.as_ref()?)?;
         let has_port = |text: &str| {
@@ -99,7 +103,7 @@ impl ClusterConfig {
             })
         };
         let fix =
-            "write the host and port at which the other nodes reach this one, such as node1.internal:6483";
+            "enter the host and port at which the other nodes reach this node, such as node1.internal:6483";
         match &self.announce {
             Some(text) if !has_port(text) => {
                 form.wrong("cluster.announce", format!("`{text}` is not an address"), fix)

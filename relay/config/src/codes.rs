@@ -84,13 +84,13 @@ impl Secret {
             Ok(text) => Zeroizing::new(text),
             Err(error) => {
                 let what = format!("{} cannot be read ({error})", path.display());
-                form.wrong(key, what, "name a file that the user of the relay may read");
+                form.wrong(key, what, "choose a file that the relay's system user can read");
                 return None;
             }
         };
         let secret = Zeroizing::new(text.trim_start_matches('\u{feff}').trim().to_owned());
         if secret.is_empty() {
-            form.wrong(key, format!("{} is empty", path.display()), "write the secret into it");
+            form.wrong(key, format!("{} is empty", path.display()), "put the secret in the file");
             return None;
         }
         Some(Self(secret))
@@ -162,7 +162,7 @@ impl CodeSettings {
         let wrong = self.email_domains.iter().filter(|domain| !is_domain(domain) || domain.starts_with('.'));
         let note = |domain: &String| {
             let fix = "write each domain in full, such as \"a.example\"";
-            Problem::new("codes.email_domains", format!("no address has the domain `{domain}`"), fix)
+            Problem::new("codes.email_domains", format!("`{domain}` is not a valid e-mail domain"), fix)
         };
         wrong.map(note).collect()
     }
@@ -175,7 +175,7 @@ impl CodesConfig {
         let gateway = match (&self.webhook, self.command.is_empty()) {
             (Some(_), false) => {
                 let fix = "remove codes.webhook or codes.command";
-                form.wrong("codes.command", "there is a webhook, too", fix);
+                form.wrong("codes.command", "codes.webhook is also set", fix);
                 None
             }
             (Some(url), true) => self.gateway(url, form),
@@ -185,13 +185,13 @@ impl CodesConfig {
         for prefix in &self.phone_prefixes {
             let digits = prefix.strip_prefix('+').unwrap_or_default();
             if digits.is_empty() || !digits.chars().all(|c| c.is_ascii_digit()) {
-                let what = format!("`{prefix}` is no beginning of a phone number");
-                form.wrong("codes.phone_prefixes", what, "write + and digits, such as \"+4915\"");
+                let what = format!("`{prefix}` is not a phone number prefix");
+                form.wrong("codes.phone_prefixes", what, "use + followed by digits, such as \"+4915\"");
             }
         }
         if !self.phone_prefixes.is_empty() && gateway.is_none() {
             let fix = "set codes.webhook or codes.command";
-            form.wrong("codes.phone_prefixes", "nothing sends codes to phone numbers", fix);
+            form.wrong("codes.phone_prefixes", "no sender is configured for codes to phone numbers", fix);
         }
         if mail.is_none() && gateway.is_none() {
             return None;
@@ -209,18 +209,18 @@ impl CodesConfig {
     }
 
     fn mail(&self, url: &str, domain: &str, form: &mut Form) -> Option<MailSettings> {
-        let fix = "write smtps://USER@HOST or smtp://USER@HOST:587";
+        let fix = "use the form smtps://USER@HOST or smtp://USER@HOST:587";
         let parsed = Url::parse(url).ok();
         let host = parsed.as_ref().and_then(Url::host_str).map(str::to_owned);
         let (Some(parsed), Some(host)) = (parsed, host) else {
-            form.wrong("codes.smtp", "it is not the URL of a mail server", fix);
+            form.wrong("codes.smtp", "it is not a mail server URL", fix);
             return None;
         };
         if parsed.password().is_some() {
             form.wrong(
                 "codes.smtp",
                 "it contains a password",
-                "write the password into codes.smtp_password_file",
+                "move the password to the file in codes.smtp_password_file",
             );
             return None;
         }
@@ -231,12 +231,13 @@ impl CodesConfig {
             ("smtp", true) if has_user => (MailTls::IfOffered, SMTP),
             ("smtp", _) if is_local || !has_user => (MailTls::None, SMTP),
             ("smtp" | "smtps", false) => {
-                let what = "a user on another machine, and smtps://, need TLS";
-                form.wrong("codes.smtp_tls", what, "remove this line, or write codes.smtp as smtp://HOST");
+                let what =
+                    "TLS is required for smtps://, and for logging in to a mail server on another machine";
+                form.wrong("codes.smtp_tls", what, "remove this line, or set codes.smtp to smtp://HOST");
                 return None;
             }
             _ => {
-                form.wrong("codes.smtp", "it is not the URL of a mail server", fix);
+                form.wrong("codes.smtp", "it is not a mail server URL", fix);
                 return None;
             }
         };
@@ -248,19 +249,23 @@ impl CodesConfig {
             (false, Some(password)) => Some((user, password)),
             (true, None) => None,
             (false, None) => {
-                let fix = "name the file with the password of the user";
-                form.wrong("codes.smtp_password_file", "the mail server has a user, but no password", fix);
+                let fix = "set it to the file that contains the SMTP user's password";
+                form.wrong(
+                    "codes.smtp_password_file",
+                    "the mail server URL has a user, but no password is set",
+                    fix,
+                );
                 None
             }
             (true, Some(_)) => {
-                form.wrong("codes.smtp", "there is a password, but no user", fix);
+                form.wrong("codes.smtp", "a password is set, but the mail server URL has no user", fix);
                 None
             }
         };
         let from = self.from.clone().unwrap_or_else(|| format!("posthouse@{domain}"));
         if from.parse::<lettre::message::Mailbox>().is_err() {
-            let fix = "write it as posthouse@a.example, or \"Posthouse <posthouse@a.example>\"";
-            form.wrong("codes.from", format!("`{from}` is no e-mail address"), fix);
+            let fix = "use the form posthouse@a.example or \"Posthouse <posthouse@a.example>\"";
+            form.wrong("codes.from", format!("`{from}` is not an e-mail address"), fix);
         }
         // Only a URL has brackets around an IPv6 address.
         let host = host.trim_matches(['[', ']']).to_owned();
@@ -270,11 +275,11 @@ impl CodesConfig {
     fn gateway(&self, url: &str, form: &mut Form) -> Option<Gateway> {
         let host = url.strip_prefix("http://");
         if !url.starts_with("https://") && !host.is_some_and(names_loopback) {
-            let fix = "write a URL that begins with https://";
-            form.wrong("codes.webhook", "its URL would show codes to the network", fix);
+            let fix = "use a URL that begins with https://";
+            form.wrong("codes.webhook", "this URL would expose codes to the network", fix);
         }
         let Some(path) = &self.webhook_key_file else {
-            let fix = "name a file with a long random text, which the webhook knows, too";
+            let fix = "set it to a file that contains a long random key, and give the webhook the same key";
             form.wrong("codes.webhook_key_file", "requests to the webhook need a key", fix);
             return None;
         };
@@ -305,7 +310,7 @@ mod tests {
         let settings = config.settings("a.example", &mut Form::default()).unwrap();
         assert_eq!(settings.email_domains[..2], ["a.example", "b.example"]);
         let doubts: Vec<_> = settings.doubts().into_iter().map(|doubt| doubt.what).collect();
-        assert_eq!(doubts, ["no address has the domain `*.c.example`"]);
+        assert_eq!(doubts, ["`*.c.example` is not a valid e-mail domain"]);
     }
 
     #[test]

@@ -36,7 +36,8 @@ impl Form {
                 self.wrong(
                     key,
                     format!("`{text}` is not an address"),
-                    "write ip:port, such as 127.0.0.1:6480 (a name is not enough, a port is needed)",
+                    "use IP:PORT, such as 127.0.0.1:6480 (host names are not accepted, and the port is \
+                     required)",
                 );
             })
             .ok()
@@ -51,7 +52,11 @@ impl Form {
         let found = known.iter().find(|(name, _)| *name == text).map(|(_, value)| *value);
         if found.is_none() {
             let names: Vec<&str> = known.iter().map(|(name, _)| *name).collect();
-            self.wrong(key, format!("`{text}` is none of {}", names.join(", ")), "write one of them");
+            self.wrong(
+                key,
+                format!("`{text}` is not one of {}", names.join(", ")),
+                "use one of these values",
+            );
         }
         found
     }
@@ -69,14 +74,16 @@ pub(super) fn relays(key: &str, names: &[String], own: &str, problems: &mut Vec<
     for name in names {
         let (what, fix) = match Domain::written(name) {
             Ok(domain) if domain.as_str() == own => {
-                (format!("`{name}` is this relay itself"), "name other relays")
+                (format!("`{name}` is this relay itself"), "list only other relays")
             }
-            Ok(domain) if found.contains(&domain) => (format!("`{name}` is listed twice"), "name it once"),
+            Ok(domain) if found.contains(&domain) => {
+                (format!("`{name}` is listed twice"), "remove the duplicate")
+            }
             Ok(domain) => {
                 found.push(domain);
                 continue;
             }
-            Err(error) => (error.to_string(), "write domains, such as \"h.example\""),
+            Err(error) => (error.to_string(), "use domain names, such as \"h.example\""),
         };
         problems.push(Problem::new(key, what, fix));
     }

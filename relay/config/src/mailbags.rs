@@ -79,11 +79,14 @@ impl MailbagsConfig {
         let hold_for = relays("mailbags.hold_for", &self.hold_for, own, problems);
         let mut wrong = |key: &str, what: String, fix: &str| problems.push(Problem::new(key, what, fix));
         if holders.len() > MAX_HOLDERS {
-            let what = format!("{} holders are more than the {MAX_HOLDERS} of a manifest", holders.len());
-            wrong("mailbags.holders", what, "name fewer");
+            let what = format!(
+                "{} holders are listed, but a manifest can hold at most {MAX_HOLDERS}",
+                holders.len()
+            );
+            wrong("mailbags.holders", what, "shorten the list");
         }
         if self.days == 0 {
-            wrong("mailbags.days", "0 days hold nothing".into(), "set it to 1 or more");
+            wrong("mailbags.days", "with 0 days, no messages would be held".into(), "set it to 1 or more");
         }
         let sizes = [
             ("mailbags.quota_mb_per_origin", self.quota_mb_per_origin, self.quota_mb, "mailbags.quota_mb"),
@@ -91,12 +94,16 @@ impl MailbagsConfig {
         ];
         for (key, part, whole, of) in sizes {
             if part == 0 {
-                wrong(key, "0 MiB hold nothing".into(), "set it to 1 or more, or empty mailbags.hold_for");
+                wrong(
+                    key,
+                    "with 0 MiB, no messages would be held".into(),
+                    "set it to 1 or more, or empty mailbags.hold_for",
+                );
             } else if part > whole {
                 wrong(
                     key,
                     format!("{part} is more than {of} ({whole})"),
-                    "make it smaller, or the other larger",
+                    "lower this value, or raise the other one",
                 );
             }
         }
@@ -146,6 +153,6 @@ mod tests {
         let week = MailbagsConfig::default().settings("a.example", 7, &mut Vec::new());
         assert_eq!(week.held_ms, 7 * DAY_MS);
         assert!(problems(|config| config.quota_mb = 2000)[0].contains("mailbags.total_mb (1024)"));
-        assert!(problems(|config| config.quota_mb_per_origin = 0)[0].contains("hold nothing"));
+        assert!(problems(|config| config.quota_mb_per_origin = 0)[0].contains("no messages would be held"));
     }
 }

@@ -101,8 +101,8 @@ impl MediaConfig {
             ("media.files_per_minute", u64::from(self.files_per_minute)),
         ];
         for (key, _) in each.iter().filter(|(_, value)| *value == 0) {
-            let fix = "set it to 1 or more; for a relay without files, set media.total_gb = 0";
-            problems.push(Problem::new(*key, "with 0 nobody could send a file", fix));
+            let fix = "set it to 1 or more; to turn off file storage, set media.total_gb = 0";
+            problems.push(Problem::new(*key, "with 0, no one could send a file", fix));
         }
         let limits = BlobSettings {
             max_file: self.max_file_mb.saturating_mul(MIB),
@@ -123,7 +123,8 @@ impl MediaConfig {
         };
         let mut notes = Vec::new();
         if limits.total > 0 && limits.quota < with_padding(limits.max_file) {
-            let what = "an account has no space for the largest file, because files are stored with padding";
+            let what = "the account quota is too small for the largest allowed file, because files are stored \
+                 with padding";
             let fix = format!("set it to {} or more", with_padding(limits.max_file).div_ceil(MIB));
             notes.push(Problem::new("media.quota_mb_per_account", what, fix));
         }

@@ -135,9 +135,10 @@ impl DataFolder {
         let (written, counted) = (full(&self.written), full(&self.counted));
         Err(Problem::new(
             "data",
-            format!("both {} and {} hold a relay of {domain}", counted.display(), written.display()),
-            "write the full path of the right one as `data`: older versions counted a relative path from the folder in which they were \
-             started, this one counts it from the folder of the configuration file",
+            format!("both {} and {} contain relay data for {domain}", counted.display(), written.display()),
+            "set `data` to the full path of the correct folder: older versions resolved a relative path \
+             against the working directory, but this version resolves it against the folder of the \
+             configuration file",
         ))
     }
 }
@@ -152,12 +153,12 @@ fn moved(key: &str, written: &Path, counted: &Path) -> Problem {
     Problem::new(
         key,
         format!(
-            "it was found at {}, where older versions looked, and not at {}: a relative path counts from the folder of the \
-             configuration file",
+            "it was found at {}, where older versions looked, and not at {}: relative paths are resolved \
+             against the folder of the configuration file",
             written.display(),
             counted.display()
         ),
-        format!("write {key} = \"{}\" in full", written.display()),
+        format!("use the full path: {key} = \"{}\"", written.display()),
     )
 }
 

@@ -44,9 +44,9 @@ impl PeerLimitsConfig {
             ("peer_limits.connections_per_minute", self.connections_per_minute),
         ];
         for (key, _) in each.iter().filter(|(_, limit)| *limit == 0) {
-            let fix =
-                "set it to 1 or more; to federate with nobody, set peers.policy = \"allow\" and no domains";
-            problems.push(Problem::new(*key, "with 0 no other relay would be served", fix));
+            let fix = "set it to 1 or more; to turn off federation, set peers.policy = \"allow\" and list no \
+                 domains";
+            problems.push(Problem::new(*key, "with 0, no other relay would be served", fix));
         }
         PeerLimits {
             messages_per_second: self.messages_per_second,

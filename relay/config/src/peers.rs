@@ -70,8 +70,11 @@ impl PeersConfig {
         if self.announce.len() > MAX_ADDRESSES {
             form.wrong(
                 "peers.announce",
-                format!("{} addresses are more than the {MAX_ADDRESSES} of a manifest", self.announce.len()),
-                "name fewer",
+                format!(
+                    "{} addresses are listed, but a manifest can hold at most {MAX_ADDRESSES}",
+                    self.announce.len()
+                ),
+                "shorten the list",
             );
         }
         for address in &self.announce {
@@ -79,7 +82,7 @@ impl PeersConfig {
                 form.wrong(
                     "peers.announce",
                     format!("`{address}` is not a multiaddress"),
-                    "write it as /dns4/a.example/udp/6481/quic-v1",
+                    "use the form /dns4/a.example/udp/6481/quic-v1",
                 );
             }
         }
@@ -95,8 +98,8 @@ impl PeersConfig {
             other => {
                 form.wrong(
                     "peers.policy",
-                    format!("`{other}` is none of open, allow, deny"),
-                    "write one of them",
+                    format!("`{other}` is not one of open, allow, deny"),
+                    "use one of these values",
                 );
                 None
             }

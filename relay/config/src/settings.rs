@@ -193,11 +193,11 @@ impl Config {
         let sign_in = self.sign_in.settings(&mut form);
         if registration == Some(Registration::Code) && codes.is_none() {
             let fix = "set codes.smtp, codes.webhook or codes.command";
-            form.wrong("registration", "nothing sends codes, so nobody could register", fix);
+            form.wrong("registration", "no sender is configured for codes, so no one could register", fix);
         }
         if registration == Some(Registration::SignIn) && sign_in.is_none() {
-            let fix = "set sign_in.issuer to the URL of your provider";
-            form.wrong("registration", "nobody can sign in without a provider", fix);
+            let fix = "set sign_in.issuer to the URL of your identity provider";
+            form.wrong("registration", "no one can sign in without an identity provider", fix);
         }
         let log_format = form.one_of(
             "log.format",
@@ -256,8 +256,8 @@ impl Config {
         let listen = form.address("http.listen", &self.http.listen);
         let tls = match (&self.http.certificate, &self.http.key) {
             (Some(_), Some(_)) if acme.is_some() => {
-                let fix = "remove http.certificate and http.key, or acme.authority";
-                form.wrong("acme.authority", "the relay has certificate files, too", fix);
+                let fix = "remove either http.certificate and http.key, or acme.authority";
+                form.wrong("acme.authority", "certificate files are also configured", fix);
                 None
             }
             (Some(certificate), Some(key)) => {
@@ -279,7 +279,11 @@ impl Config {
             }
         };
         if self.http.max_connections == 0 {
-            form.wrong("http.max_connections", "0 connections serve nobody", "set it to 1 or more");
+            form.wrong(
+                "http.max_connections",
+                "with 0 connections, no device could connect",
+                "set it to 1 or more",
+            );
         }
         // Only a proxy on this machine reaches a loopback address. A private address in its header is that of a client.
         let is_local = listen.is_some_and(|listen| listen.ip().is_loopback());
@@ -292,8 +296,8 @@ impl Config {
         let proxies = proxies.map_err(|wrong| {
             form.wrong(
                 "http.trusted_proxies",
-                format!("`{wrong}` is no address"),
-                "write addresses, ranges such as \"10.0.0.0/8\", \"loopback\", \"private\" or \"auto\"",
+                format!("`{wrong}` is not an address"),
+                "use IP addresses, ranges such as \"10.0.0.0/8\", \"loopback\", \"private\" or \"auto\"",
             );
         });
         let listen = listen?;
@@ -301,9 +305,9 @@ impl Config {
         if tls.is_none() && !half_tls && !listen.ip().is_loopback() {
             form.wrong(
                 "http.listen",
-                format!("plain HTTP at {listen} would show tokens to the network"),
-                "write acme.authority = \"letsencrypt\", or set http.certificate and http.key, or listen at 127.0.0.1 behind a \
-                 proxy that speaks TLS",
+                format!("plain HTTP at {listen} would expose tokens to the network"),
+                "set acme.authority = \"letsencrypt\", or set http.certificate and http.key, or listen on \
+                 127.0.0.1 behind a proxy that terminates TLS",
             );
         }
         Some(HttpSettings {
@@ -322,7 +326,7 @@ impl Config {
         if self.store.url.as_ref().is_none_or(|url| url.trim().is_empty()) {
             form.wrong(
                 "cluster.listen",
-                "nodes cannot share a store on SQLite",
+                "nodes cannot share an SQLite store",
                 "set store.url, or remove [cluster]",
             );
         }
@@ -330,22 +334,23 @@ impl Config {
             form.wrong(
                 "public_url",
                 "clients of a cluster need one URL for all nodes",
-                "set it to that of the load balancer",
+                "set it to the load balancer's URL",
             );
         }
         if self.acme.authority.is_some() {
             let fix = "set http.certificate and http.key instead, and let the load balancer or another program renew them";
             form.wrong(
                 "acme.authority",
-                "the authority may ask another node than the one that wants a certificate",
+                "the certificate authority's challenge may reach a different node than the one that \
+                 requested the certificate",
                 fix,
             );
         }
         if media
             .is_some_and(|media| media.limits.total > 0 && matches!(media.storage, StorageConfig::Folder(_)))
         {
-            let fix = "set it to a bucket, s3://…, or set media.total_gb = 0 for a relay without files";
-            form.wrong("media.store", "the other nodes could not read files in a folder of this one", fix);
+            let fix = "set it to a bucket (s3://…), or set media.total_gb = 0 to turn off file storage";
+            form.wrong("media.store", "the other nodes could not read files in a folder on this node", fix);
         }
         Some(cluster)
     }
@@ -357,7 +362,7 @@ impl Config {
             ("limits.outbox_mb_per_relay", limits.outbox_mb_per_relay),
         ];
         for (key, _) in each.iter().filter(|(_, bound)| *bound == 0) {
-            form.wrong(key, "with 0 no message could wait for another relay", "set it to 1 or more");
+            form.wrong(key, "with 0, no message could be queued for another relay", "set it to 1 or more");
         }
         Quota { items: limits.outbox_items_per_relay, bytes: limits.outbox_mb_per_relay.saturating_mul(MIB) }
     }
@@ -378,7 +383,7 @@ impl Config {
             ("limits.connections_per_address", limits.connections_per_address),
         ];
         for (key, _) in each.iter().filter(|(_, rate)| *rate == 0) {
-            form.wrong(key, "0 lets nobody in", "set it to 1 or more");
+            form.wrong(key, "with 0, no one could use the relay", "set it to 1 or more");
         }
         if !(1..=MAX_RETENTION_DAYS).contains(&limits.retention_days) {
             form.wrong(
@@ -413,11 +418,11 @@ impl Settings {
 fn check_url(form: &mut Form, url: &str) {
     let host = url.strip_prefix("https://").or_else(|| url.strip_prefix("http://"));
     let Some(host) = host.filter(|host| !host.is_empty() && url.len() <= MAX_URL) else {
-        form.wrong("public_url", format!("`{url}` is not a URL"), "write it as https://a.example");
+        form.wrong("public_url", format!("`{url}` is not a URL"), "use the form https://a.example");
         return;
     };
     if url.starts_with("http://") && !names_loopback(host) {
-        form.wrong("public_url", format!("`{url}` is plain HTTP to another machine"), "write https://");
+        form.wrong("public_url", format!("`{url}` is plain HTTP to another machine"), "use https://");
     }
 }
 
@@ -427,8 +432,8 @@ fn check_level(form: &mut Form, level: &str) {
     if level.parse::<EnvFilter>().is_err() || level.split(',').any(slip) {
         form.wrong(
             "log.level",
-            format!("`{level}` is not a level"),
-            "write error, warn, info, debug or trace",
+            format!("`{level}` is not a log level"),
+            "use error, warn, info, debug or trace",
         );
     }
 }

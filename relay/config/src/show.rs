@@ -7,14 +7,14 @@ use utoipa::ToSchema;
 use super::raw::is_secret;
 use super::sources::{KEYS, Loaded, Origin};
 
-/// A key of the configuration with its value.
+/// A configuration key and its value.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct Setting {
     /// The key, such as `http.listen`.
     pub key: String,
-    /// The value. It is absent if the key has none, and if it is secret.
+    /// The value. It is absent if the key is not set or is secret.
     pub value: Option<Value>,
-    /// Whether there is a value that is not shown, because it may be secret.
+    /// Whether the value is hidden because it may be secret.
     pub hidden: bool,
     /// Where the value comes from.
     pub origin: Origin,

@@ -102,11 +102,11 @@ impl SignInSettings {
     pub fn doubt(&self) -> Option<Problem> {
         let is_limited = self.invite || self.required_claims.iter().any(|claim| claim.name == "hd");
         (self.issuer == GOOGLE && !is_limited).then(|| {
-            let what = "the relay does not check that an account at Google belongs to your organisation";
+            let what = "the relay does not check that a Google account belongs to your organisation";
             Problem::new(
                 "sign_in.required_claims",
                 what,
-                "write [\"hd=DOMAIN\"] with the domain of your Workspace",
+                "set it to [\"hd=DOMAIN\"] with your Google Workspace domain",
             )
         })
     }
@@ -117,11 +117,11 @@ impl SignInConfig {
     pub(super) fn settings(&self, form: &mut Form) -> Option<SignInSettings> {
         let issuer = self.issuer.clone()?;
         if !issuer.starts_with("https://") && !issuer.strip_prefix("http://").is_some_and(names_loopback) {
-            let fix = "write the URL of the provider, which begins with https://";
-            form.wrong("sign_in.issuer", format!("`{issuer}` is not the URL of a provider"), fix);
+            let fix = "enter the identity provider's URL, which begins with https://";
+            form.wrong("sign_in.issuer", format!("`{issuer}` is not an identity provider URL"), fix);
         }
         if !self.scope.split(' ').any(|scope| scope == "openid") {
-            form.wrong("sign_in.scope", "it does not contain `openid`", "write \"openid profile\"");
+            form.wrong("sign_in.scope", "it does not contain `openid`", "set it to \"openid profile\"");
         }
         let domain = |text: &String| form.parsed("sign_in.name_domains", text, Domain::written);
         let name_domains = self.name_domains.iter().filter_map(domain).collect();
@@ -130,10 +130,10 @@ impl SignInConfig {
             match RequiredClaim::read(written) {
                 Some(claim) => required_claims.push(claim),
                 None => {
-                    let fix = "write claim=value, such as \"groups=staff\"";
+                    let fix = "use the form claim=value, such as \"groups=staff\"";
                     form.wrong(
                         "sign_in.required_claims",
-                        format!("`{written}` is no claim with a value"),
+                        format!("`{written}` is not a claim with a value"),
                         fix,
                     );
                 }

@@ -47,13 +47,13 @@ const MAX_TYPO: usize = 3;
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "kebab-case")]
 pub enum Origin {
-    /// The default of the program.
+    /// The built-in default.
     Default,
     /// The configuration file.
     File,
     /// An environment variable.
     Environment,
-    /// An option of the command `serve`.
+    /// An option of the `serve` command.
     Option,
 }
 
@@ -98,7 +98,7 @@ pub fn load(
             Err(error) => problems.push(Problem::new(
                 path.display().to_string(),
                 format!("the configuration file cannot be read ({error})"),
-                "check the path given to --config, or write one with `posthouse-relay init`",
+                "check the path given to --config, or create the file with `posthouse-relay init`",
             )),
         }
     }
@@ -143,11 +143,12 @@ fn of_type(error: &figment::Error, sources: &Figment) -> Problem {
         (1..=error.path.len()).rev().find_map(|end| sources.find_metadata(&error.path[..end].join(".")));
     let place = source.map(|source| source.name.to_string()).unwrap_or_default();
     // The kind of the error contains the value.
-    let what = if is_secret(&key) { "it has the wrong kind".to_owned() } else { error.kind.to_string() };
+    let what =
+        if is_secret(&key) { "the value has the wrong type".to_owned() } else { error.kind.to_string() };
     Problem::new(
         if key.is_empty() { "relay.toml".to_owned() } else { key },
         format!("{what} ({place})"),
-        "write a value of the kind that `posthouse-relay init` shows for it",
+        "use the type of value that `posthouse-relay init` shows for this key",
     )
 }
 
@@ -215,7 +216,7 @@ fn unknown_in_file(path: &Path, text: &str) -> Vec<Problem> {
             // The whole text of the error contains the line, which may have a secret.
             let before = text.get(..error.span().unwrap_or_default().start).unwrap_or_default();
             let line = before.matches('\n').count() + 1;
-            let what = format!("it is not TOML: line {line}: {}", error.message().replace('\n', " "));
+            let what = format!("it is not valid TOML: line {line}: {}", error.message().replace('\n', " "));
             vec![Problem::new(path.display().to_string(), what, "correct that line")]
         }
     }
@@ -241,7 +242,9 @@ fn unknown(place: &str, key: &str) -> Problem {
     let fix = match same_name {
         Some(known) => format!("did you mean `{known}`?"),
         None if distance <= MAX_TYPO => format!("did you mean `{nearest}`?"),
-        None => format!("the nearest known key is `{nearest}`; `posthouse-relay init` writes all of them"),
+        None => format!(
+            "the closest known key is `{nearest}`; `posthouse-relay init` writes a file with all keys"
+        ),
     };
     Problem::new(place, format!("there is no key `{key}`"), fix)
 }

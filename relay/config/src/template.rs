@@ -15,11 +15,12 @@ const EXAMPLE: &str = include_str!("../../relay.example.toml");
 pub enum InitError {
     /// The file exists.
     #[error(
-        "writing {0}: the file exists, and init overwrites nothing; edit it, or name another with --config"
+        "writing {0}: the file exists, and init never overwrites a file; edit it, or choose another path \
+         with --config"
     )]
     Exists(PathBuf),
     /// The file cannot be written.
-    #[error("writing {path}: {error}; check that the folder exists and is yours")]
+    #[error("writing {path}: {error}; check that the folder exists and that you can write to it")]
     Unwritable {
         /// The file.
         path: PathBuf,
@@ -149,7 +150,7 @@ mod tests {
     #[test]
     fn the_reference_of_keys_is_up_to_date() {
         let mut page = "# Configuration reference\n\n<!-- Generated from relay/relay.example.toml. -->\n\n\
-All keys of a relay's configuration, as `posthouse-relay init` writes them. [Configuration](configuration.md) explains where\n\
+This page lists all configuration keys, as `posthouse-relay init` writes them. [Configuration](configuration.md) explains where\n\
 values come from.\n\n| key | default | meaning |\n| --- | --- | --- |\n"
             .to_owned();
         for (key, line, comment) in described() {

@@ -31,7 +31,7 @@ pub struct TlsFiles {
 #[derive(Debug, thiserror::Error)]
 pub enum TlsFault {
     /// A file cannot be read as PEM.
-    #[error("reading {path} as {what}: {error}; name a PEM file that this user may read")]
+    #[error("reading {path} as {what}: {error}; specify a PEM file that this user can read")]
     Unreadable {
         /// The file.
         path: PathBuf,
@@ -41,11 +41,15 @@ pub enum TlsFault {
         error: String,
     },
     /// The file holds no certificate.
-    #[error("{0} holds no certificate; name the PEM file with the full chain, the relay's own first")]
+    #[error(
+        "{0} contains no certificate; specify a PEM file with the full chain, starting with the relay's \
+         certificate"
+    )]
     Empty(PathBuf),
     /// Key and certificate do not belong together.
     #[error(
-        "the key {key} is not the one of the certificate {certificate}; name the pair that was issued together"
+        "the key {key} does not match the certificate {certificate}; specify the key and certificate that \
+         belong together"
     )]
     Mismatch {
         /// The certificate file.
@@ -182,7 +186,8 @@ impl Validity {
                 days => format!("{days} days"),
             };
             format!(
-                "the certificate {path} ends in {left} ({}); renew it: clients refuse the relay then",
+                "the certificate {path} expires in {left} ({}); renew it, because clients reject an \
+                 expired certificate",
                 self.until
             )
         })
@@ -229,11 +234,11 @@ mod tests {
         // Days that it lasts, the day on which it is looked at, and what is said.
         let table = [
             (90, 75, None),
-            (90, 77, Some("ends in 13 days")),
-            (90, 89, Some("ends in a day")),
+            (90, 77, Some("expires in 13 days")),
+            (90, 89, Some("expires in a day")),
             (90, 91, None),
             (6, 4, None),
-            (6, 5, Some("ends in a day")),
+            (6, 5, Some("expires in a day")),
         ];
         for (days, today, wanted) in table {
             let now = Millis(u64::try_from(today * DAY * 1000).unwrap());

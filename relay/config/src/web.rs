@@ -49,10 +49,10 @@ impl WebConfig {
         let devices = form.one_of("web.devices", &self.devices, &known).unwrap_or_default();
         match (devices, &self.app) {
             (WebDevices::App, None) => {
-                form.wrong("web.devices", "no app is named", "set web.app, or write \"none\"")
+                form.wrong("web.devices", "no web app is set", "set web.app, or use \"none\"")
             }
             (WebDevices::None, Some(_)) => {
-                form.wrong("web.app", "web.devices refuses it", "remove one of the two")
+                form.wrong("web.app", "web.devices does not allow web apps", "remove one of the two")
             }
             _ => {}
         }
@@ -67,7 +67,7 @@ impl WebConfig {
 
 /// Returns the origin of an app, or what is wrong and what to do.
 fn origin(app: &str, own_url: &str) -> Result<String, (&'static str, &'static str)> {
-    let no_origin = ("is not the address of a site", "write it as https://app.example, without a path");
+    let no_origin = ("is not a website address", "use the form https://app.example, without a path");
     let url = Url::parse(app.trim()).map_err(|_| no_origin)?;
     let origin = url.origin().ascii_serialization();
     let is_secure =
@@ -76,7 +76,10 @@ fn origin(app: &str, own_url: &str) -> Result<String, (&'static str, &'static st
         return Err(no_origin);
     }
     if Url::parse(own_url).is_ok_and(|own| own.origin() == url.origin()) {
-        return Err(("is this relay", "serve the app elsewhere: whoever serves it can take its keys"));
+        return Err((
+            "is this relay",
+            "host the web app elsewhere, because whoever serves the web app can steal its users' keys",
+        ));
     }
     Ok(origin)
 }

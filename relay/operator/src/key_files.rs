@@ -83,7 +83,8 @@ pub fn check(data: &Path, stored: &KeyFiles) -> Result<bool, StoreError> {
     let refuse = |what: &str| Err(StoreError::Unusable(format!("the data folder {} {what}", data.display())));
     if Store::must_exist(data).is_ok() {
         return refuse(
-            "has a store of its own: move it with `posthouse-relay migrate --to postgres`, or remove `store.url`",
+            "has its own store: move the store with `posthouse-relay migrate --to postgres`, or remove \
+             `store.url`",
         );
     }
     let present = read(data)?;
@@ -91,13 +92,15 @@ pub fn check(data: &Path, stored: &KeyFiles) -> Result<bool, StoreError> {
     let published = marked(data)?.unwrap_or_else(|| manifests(&present).count());
     if published > 0 && stored.is_empty() {
         return refuse(
-            "has served before, but the database is empty: correct `store.url`, or restore the database from a backup",
+            "has been used by a relay before, but the database is empty: correct `store.url`, or restore \
+             the database from a backup",
         );
     }
     if manifests(&present).take(published).zip(manifests(stored)).any(|(own, stored)| own != stored) {
         return refuse(
-            "has other manifests than the database: correct `store.url`; if the database was restored, stop all nodes, \
-             restore it again, and start this node first; otherwise give this node an empty data folder",
+            "has manifests that differ from those in the database: correct `store.url`; if the database \
+             was restored, stop all nodes, restore it again, and start this node first; otherwise give \
+             this node an empty data folder",
         );
     }
     Ok(stored.is_empty() || published > manifests(stored).count())
@@ -187,7 +190,7 @@ mod tests {
         write(data, &files("axy")).unwrap();
         assert_eq!(loaded(files("ab")), Ok(files("ab")), "signed by a former owner");
         assert_eq!(loaded(files("a")), Ok(files("ab")), "a restored database");
-        assert!(loaded(files("ac")).unwrap_err().contains("other manifests"));
+        assert!(loaded(files("ac")).unwrap_err().contains("manifests that differ"));
         assert!(loaded(KeyFiles::new()).unwrap_err().contains("database is empty"));
         assert_eq!(read(data).unwrap(), files("ab"));
     }

@@ -65,7 +65,7 @@ pub async fn to_sqlite(settings: &Settings, database: &Postgres) -> Result<Moved
     let _lock = Store::create_and_hold(data)?;
     if Store::must_exist(data).is_ok() {
         return Err(StoreError::Unusable(format!(
-            "{} exists, and nothing is overwritten: remove `store.url` to use it",
+            "{} already exists and will not be overwritten: remove `store.url` to use it",
             file.display()
         )));
     }
@@ -86,10 +86,12 @@ pub async fn to_sqlite(settings: &Settings, database: &Postgres) -> Result<Moved
             let _ = fs::remove_dir_all(&arriving);
             let next = match database.reinstate(domain, &id).await {
                 Ok(()) => {
-                    "the store stays in PostgreSQL: start the nodes again, or solve this and repeat the command"
+                    "the store stays in PostgreSQL: start the nodes again, or fix the problem and repeat \
+                     the command"
                 }
                 Err(_) => {
-                    "no node can start until the move is complete: solve this, and repeat the command here"
+                    "no node can start until the move is complete: fix the problem, and repeat the command \
+                     on this machine"
                 }
             };
             return Err(StoreError::Unusable(format!("{error}; {next}")));

@@ -8,7 +8,7 @@ use utoipa::ToSchema;
 /// Number of relays from which their common failure is more likely a fault of this one.
 const MIN_FAILING: usize = 3;
 
-/// A condition of this relay that concerns all other relays.
+/// A problem on this relay that affects connections to all other relays.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct Obstacle {
     /// What is wrong.

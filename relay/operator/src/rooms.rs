@@ -39,9 +39,9 @@ pub struct ForkSummary {
     pub epoch: u64,
     /// The hash of that commit.
     pub commit: String,
-    /// Time of discovery, milliseconds since 1970.
+    /// Time of discovery, in milliseconds since 1970.
     pub found: u64,
-    /// Whether the hub signed both commits. Both decisions are stored then.
+    /// Whether the hub signed both commits. If so, both decisions are stored.
     pub proven: bool,
 }
 

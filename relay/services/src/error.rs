@@ -12,8 +12,8 @@ use posthouse_spec::room::Decided;
 use crate::metrics::HTTP_REFUSALS;
 
 /// Text for internal errors. The details are only in the log.
-const INTERNAL: &str =
-    "the relay had an internal error and changed nothing; try again, and tell its operator if this persists";
+const INTERNAL: &str = "the relay had an internal error and changed nothing; try again, and tell its administrator if this \
+     persists";
 
 /// A refused request.
 #[derive(Debug)]

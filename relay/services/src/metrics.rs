@@ -308,9 +308,13 @@ fn describe() {
     describe_gauge!(MEDIA_SPACE, Unit::Bytes, "Bytes that new files can still take.");
     describe_counter!(MEDIA_TRAFFIC, Unit::Bytes, "Bytes of files that were transferred, by direction.");
     describe_counter!(MEDIA_DAMAGED, Unit::Count, "Chunks of files that the storage has damaged.");
-    describe_counter!(MEDIA_FAILURES, Unit::Count, "Requests to the storage for files that have failed.");
-    describe_gauge!(MEDIA_MISSING, Unit::Count, "Files that the store lists and the storage lacks.");
-    describe_gauge!(MEDIA_OWNED, "1 if the place for files belongs to this store, otherwise 0.");
+    describe_counter!(MEDIA_FAILURES, Unit::Count, "Failed requests to the file storage.");
+    describe_gauge!(
+        MEDIA_MISSING,
+        Unit::Count,
+        "Files that the store lists but that are missing from the file storage."
+    );
+    describe_gauge!(MEDIA_OWNED, "1 if the file storage belongs to this store, otherwise 0.");
     describe_traffic();
 }
 

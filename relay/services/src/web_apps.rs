@@ -136,11 +136,12 @@ impl WebApps {
         match (devices, app) {
             (WebDevices::Any, _) => {}
             (WebDevices::App, Some(app)) => {
-                return refuse(format!("this relay takes only the web app at {app}"));
+                return refuse(format!("this relay accepts only the web app at {app}"));
             }
             _ => {
                 return refuse(
-                    "this relay takes no web apps; use the desktop client or the terminal".to_owned(),
+                    "this relay does not accept web apps; use the desktop app or the terminal client"
+                        .to_owned(),
                 );
             }
         }
@@ -152,7 +153,7 @@ impl WebApps {
                 (&self.registrations, "registrations by web apps")
             }
             ("PUT", ["linking", _, _, number]) if number.parse() == Ok(0_u64) => {
-                (&self.linkings, "linkings by web apps")
+                (&self.linkings, "device links by web apps")
             }
             _ => return Ok(()),
         };

@@ -24,8 +24,8 @@ pub(super) async fn run(config: &Path) -> anyhow::Result<ExitCode> {
     logging::start(LogFormat::Text, "info");
     let config = GatewayConfig::read(config)?;
     let gateway = Arc::new(Gateway::open(&config, Arc::new(now))?);
-    let proxies =
-        TrustedProxies::read(PROXIES).map_err(|entry| anyhow::anyhow!("`{entry}` names no proxies"))?;
+    let proxies = TrustedProxies::read(PROXIES)
+        .map_err(|entry| anyhow::anyhow!("`{entry}` is not a proxy address or range"))?;
     let port = PlainPort::bind("relays", "listen", config.listen)?;
     let mut terminate = signal(SignalKind::terminate()).context("waiting for SIGTERM")?;
     let key = URL_SAFE_NO_PAD.encode(gateway.key());

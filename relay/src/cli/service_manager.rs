@@ -40,7 +40,7 @@ where
             // A restart frees no space, and would stop the delivery of what is stored.
             Err(error @ StoreError::Full) => tracing::warn!(%error, "the relay cannot store new messages"),
             Err(error) => {
-                tracing::error!(%error, "the service manager is not told that the relay works");
+                tracing::error!(%error, "the service manager is not being notified that the relay is working");
                 tokio::time::sleep(interval / RETRIES_PER_INTERVAL).await;
                 continue;
             }
@@ -52,7 +52,7 @@ where
 
 fn tell(state: NotifyState<'_>) {
     if let Err(error) = notify(&[state]) {
-        tracing::warn!(%error, "the service manager cannot be told about the relay");
+        tracing::warn!(%error, "the service manager cannot be notified of the relay's state");
     }
 }
 

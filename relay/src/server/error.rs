@@ -34,7 +34,7 @@ pub enum StartError {
     #[error(transparent)]
     Store(#[from] StoreError),
     /// The storage for files cannot be used.
-    #[error("the storage for files (`[media]`): {0}")]
+    #[error("the file storage (`[media]`): {0}")]
     Media(#[from] StorageError),
     /// Devices cannot be woken.
     #[error("preparing wake-ups for devices: {0}")]
@@ -50,7 +50,7 @@ pub enum StartError {
     Control(#[from] ControlSocketError),
     /// The port is in use.
     #[error(
-        "listening for {what} at {address}: another program has that port; stop it, or set `{key}` to \
+        "listening for {what} at {address}: another program is using that port; stop it, or set `{key}` to \
          another address"
     )]
     PortTaken {

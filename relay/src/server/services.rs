@@ -374,8 +374,8 @@ async fn open_folder(
         let (data, domain) = (full(&settings.data), &settings.domain);
         tracing::warn!(
             data = %data.display(),
-            "A NEW RELAY STARTS: no account is registered here. If {domain} was served before, stop \
-             this relay now, and name the old data folder"
+            "A NEW RELAY IS STARTING: no account is registered here. If {domain} was served before, stop \
+             this relay now, and start it with the old data folder"
         );
     }
     Ok(store)

@@ -170,7 +170,7 @@ pub(super) fn check_neighbours(tasks: &TaskTracker, stop: &CancellationToken, ap
             if let Err(error) =
                 store.announce_restores(now).await.and(store.report_lost_rooms(now, before).await)
             {
-                tracing::warn!(%error, "cannot tell devices of lost messages; retrying in a minute");
+                tracing::warn!(%error, "cannot notify devices of lost messages; retrying in a minute");
             }
         }
     }));

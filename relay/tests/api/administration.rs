@@ -348,6 +348,6 @@ async fn a_stopped_relay_answers_the_same_requests() {
         assert_eq!(stopped.get::<Value>(path).await.unwrap(), json!([]), "{path}");
     }
     let error = stopped.get::<Value>("/reach").await.unwrap_err().to_string();
-    assert!(error.contains("does not run"), "{error}");
+    assert!(error.contains("is not running"), "{error}");
     stopped.close().await;
 }

@@ -67,9 +67,8 @@ async fn a_first_start_without_the_certificate_authority_is_an_alarm() {
     let relay =
         TestRelay::start_with(|config| config.acme.authority = Some(format!("https://127.0.0.1:{port}/dir")))
             .await;
-    assert!(relay.alarms().await.contains("no certificate of the authority yet"));
-    let failure =
-        async || Ok(relay.alarms().await.contains("request for a certificate has failed").then_some(()));
+    assert!(relay.alarms().await.contains("no certificate from the certificate authority yet"));
+    let failure = async || Ok(relay.alarms().await.contains("certificate request failed").then_some(()));
     until("the failure", failure).await.unwrap();
     relay.close().await;
 }

@@ -230,7 +230,7 @@ async fn a_deleted_file_may_come_back_and_a_refused_one_may_not() {
     assert!(!on_disk.exists());
     let refused = relay.post("/v1/blobs", Some(&alice.token), file.announcement()).await;
     refused.assert_error(403, "policy");
-    assert!(refused.body["detail"].as_str().unwrap().contains("the operator of a.localhost"));
+    assert!(refused.body["detail"].as_str().unwrap().contains("the administrator of a.localhost"));
     let token = hex::encode(file.secret.read_token().as_bytes());
     let keep = relay.web.put(format!("{}/v1/blobs/{name}", relay.url)).header(BLOB_TOKEN_HEADER, token);
     relay.ask(keep, Some(&bob.token)).await.assert_error(403, "policy");

@@ -87,11 +87,11 @@ async fn a_row_whose_person_is_in_doubt_is_skipped() {
         ("Gina,,,Board", "is a guest"),
         ("Anna Berg,anna@a.example,,Board", "may be this person"),
         ("Gone,,,Board", "was deleted"),
-        ("Carl Ott,ott@a.example,,Board", "line 2 has this sign-in"),
-        ("Ben Ott,other@a.example,ben,Board", "another sign-in"),
+        ("Carl Ott,ott@a.example,,Board", "line 2 uses this sign-in"),
+        ("Ben Ott,other@a.example,ben,Board", "a different sign-in"),
         ("Roth, Dora,,,Board", "more cells"),
         (",eva@a.example,,Board", "no name"),
-        ("Total: 7", "remark"),
+        ("Total: 7", "comment"),
     ];
     let file = format!(
         "Name,Mail,Alias,Team\nBen Ott,ott@a.example,ben,Lab\n{}",
@@ -102,6 +102,6 @@ async fn a_row_whose_person_is_in_doubt_is_skipped() {
         assert!(report["rows"][index + 1]["remark"].as_str().unwrap().contains(why), "{row}: {report}");
     }
     assert_eq!(column(&relay.shown("/people").await, "teams"), json!([[], ["Lab"], []]));
-    assert_eq!(report["rows"][0]["remark"], "check that the account ben is this person");
+    assert_eq!(report["rows"][0]["remark"], "check that the account ben belongs to this person");
     relay.close().await;
 }

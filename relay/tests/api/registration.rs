@@ -359,12 +359,12 @@ async fn an_id_token_admits_only_if_it_is_for_this_relay_and_names_a_member() {
         (status, relay.post("/v1/accounts", None, user.registration(None)).await.status)
     };
     for (claim, value, words) in [
-        ("iss", json!("https://other.example"), "does not work"),
-        ("aud", json!("other"), "does not work"),
-        ("aud", json!(["other"]), "does not work"),
-        ("exp", Value::Null, "does not work"),
+        ("iss", json!("https://other.example"), "is not working"),
+        ("aud", json!("other"), "is not working"),
+        ("aud", json!(["other"]), "is not working"),
+        ("exp", Value::Null, "is not working"),
         ("exp", json!(now - 301), "clocks"),
-        ("sub", json!(""), "does not work"),
+        ("sub", json!(""), "is not working"),
         ("upn", json!("ceo@other.example"), "sign_in.name_domains"),
         ("upn", json!("ceo@other.example@staff.example"), "sign_in.name_domains"),
     ] {

@@ -254,7 +254,7 @@ async fn people_register_at_each_provider_with_the_documented_settings() {
             provider.set(Stage::Limited);
             let limited = relay.put(&format!("/v1/sign-ins/{}", anna.account.id()), None, json!({})).await;
             assert!(
-                limited.body["detail"].as_str().unwrap().contains("no more sign-ins"),
+                limited.body["detail"].as_str().unwrap().contains("not allowing more sign-ins"),
                 "{}",
                 limited.body
             );
@@ -299,8 +299,8 @@ async fn nobody_is_admitted_without_the_required_claims() {
         ),
         (token(json!({ "email": "anna@a.example", "hd": "a.example" })), "`email_verified`"),
         (user(json!({ "sub": "1", "preferred_username": "anna", "groups": ["guests"] })), "`groups`"),
-        (user(json!({ "sub": "2", "preferred_username": "anna", "groups": ["staff"] })), "does not work"),
-        (user(json!({ "sub": "1", "groups": ["staff"] })), "does not work"),
+        (user(json!({ "sub": "2", "preferred_username": "anna", "groups": ["staff"] })), "is not working"),
+        (user(json!({ "sub": "1", "groups": ["staff"] })), "is not working"),
     ] {
         let provider = Provider::start(dialect).await;
         let relay = provider.relay().await;

@@ -426,12 +426,12 @@ async fn a_test_names_the_hop_that_fails() {
         assert!(last["name"] == name && last["ok"] == false, "{tested}");
         assert!(last["detail"].as_str().unwrap().contains(words), "{tested}");
     };
-    failing("relay", "has not said how to wake it").await;
+    failing("relay", "has not registered for wake-ups").await;
 
     let service = Mock::start([503, 404].map(|status| answer(status, None, &json!({})))).await;
     relay.set_wake(&bob, &service.target()).await.ok();
     failing("push-service", "the push service answers 503").await;
-    failing("push-service", "register it there again").await;
+    failing("push-service", "register the device there again").await;
 
     let (_front, mut target) = gateway("fcm", &service).await;
     relay.set_wake(&bob, &target).await.ok();

@@ -94,7 +94,7 @@ async fn an_operator_allows_one_app_or_none() {
         assert_eq!(seen(whoami(APP)).await, (if app.is_some() { 200 } else { 403 }, true));
         let refusal = relay.ask(whoami(OTHER), None).await;
         assert!(
-            refusal.body["detail"].as_str().unwrap().contains(app.unwrap_or("no web apps")),
+            refusal.body["detail"].as_str().unwrap().contains(app.unwrap_or("does not accept web apps")),
             "{}",
             refusal.body
         );

@@ -83,8 +83,8 @@ pub enum ManifestError {
     },
     /// The data folder belongs to another domain.
     #[error(
-        "the data folder {data} belongs to the relay {found}, and the configuration says {wanted}; a relay \
-         cannot be renamed: set domain = \"{found}\", or name another data folder"
+        "the data folder {data} belongs to the relay {found}, but the configuration says {wanted}; a relay \
+         cannot be renamed: set domain = \"{found}\", or choose another data folder"
     )]
     OtherDomain {
         /// The folder.

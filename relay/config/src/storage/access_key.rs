@@ -52,7 +52,7 @@ impl AccessKey {
                 let text = Zeroizing::new(std::fs::read_to_string(path).map_err(wrong)?);
                 let mode = path.metadata().map_err(wrong)?.permissions().mode();
                 if mode & OTHERS != 0 {
-                    let what = format!("everybody on this machine can read {}", path.display());
+                    let what = format!("every user on this machine can read {}", path.display());
                     notes.push(Problem::new(about, what, format!("run `chmod 600 {}`", path.display())));
                 }
                 (path.display().to_string(), Found::in_text(text.trim_start_matches('\u{feff}')))
@@ -66,14 +66,14 @@ impl AccessKey {
         match found {
             Found { token: Some(_), .. } => Err(Problem::new(
                 about,
-                format!("the access key in {place} is a temporary one, with a session token"),
-                "make one for the relay that does not expire",
+                format!("the access key in {place} is temporary (it has a session token)"),
+                "create a permanent access key for the relay",
             )),
             Found { id: Some(id), secret: Some(secret), .. } => Ok(Self { id: id.to_string(), secret }),
             _ => Err(Problem::new(
                 about,
                 format!("there is no access key in {place}"),
-                format!("name a file with two lines, id and secret, or set {ID} and {SECRET}"),
+                format!("specify a file with two lines (key id and secret), or set {ID} and {SECRET}"),
             )),
         }
     }
@@ -166,7 +166,10 @@ mod tests {
             read("only-one-line"),
             read("aws_access_key_id=a\naws_secret_access_key=only-one-line\naws_session_token=c"),
         ];
-        assert!(wrong[0].fix.contains("two lines") && wrong[1].fix.contains("does not expire"), "{wrong:?}");
+        assert!(
+            wrong[0].fix.contains("two lines") && wrong[1].fix.contains("permanent access key"),
+            "{wrong:?}"
+        );
         assert!(!format!("{wrong:?}").contains("only-one-line"));
         let missing = AccessKey::read(Some(Path::new("/nowhere/key")), none, &mut notes).unwrap_err();
         assert!(missing.what.contains("/nowhere/key cannot be read"), "{missing}");

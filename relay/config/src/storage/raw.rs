@@ -51,14 +51,15 @@ impl StoreConfig {
         if !scheme.eq_ignore_ascii_case("s3") {
             let fix = match scheme.to_ascii_lowercase().as_str() {
                 "gs" | "gcs" => {
-                    "write s3://bucket, endpoint = \"https://storage.googleapis.com\" and an HMAC key of that service"
+                    "use s3://bucket with endpoint = \"https://storage.googleapis.com\" and an HMAC key \
+                     for that service"
                 }
-                "http" | "https" => "write s3://bucket, and this URL as endpoint",
-                _ => "write a folder, or s3://bucket/prefix",
+                "http" | "https" => "use s3://bucket, and set endpoint to this URL",
+                _ => "use a folder, or s3://bucket/prefix",
             };
             problems.push(Problem::new(
                 "media.store",
-                format!("`{scheme}://` is no storage of the relay"),
+                format!("`{scheme}://` is not a supported storage type"),
                 fix,
             ));
             return None;
@@ -70,8 +71,12 @@ impl StoreConfig {
         // A certificate for `*.s3.…` has no place for a second dot.
         let path_style = self.path_style.unwrap_or(endpoint.is_some() || bucket.contains('.'));
         if !path_style && !endpoint.as_ref().is_none_or(|url| matches!(url.host(), Some(Host::Domain(_)))) {
-            let what = "an address cannot have the bucket's name in front of it";
-            problems.push(Problem::new("media.path_style", what, "remove this line, or name the server"));
+            let what = "the bucket name cannot be used as a subdomain of an IP address";
+            problems.push(Problem::new(
+                "media.path_style",
+                what,
+                "remove this line, or use the server's host name",
+            ));
         }
         let region = self.region(problems);
         let key = AccessKey::read(self.access_key_file.as_deref(), environment, notes)
@@ -96,8 +101,8 @@ impl StoreConfig {
         for (key, _) in keys.into_iter().filter(|(_, written)| *written) {
             problems.push(Problem::new(
                 key,
-                "it is for a bucket, but media.store is a folder",
-                "write store = \"s3://bucket/prefix\", or remove this line",
+                "it applies only to a bucket, but media.store is a folder",
+                "set store = \"s3://bucket/prefix\", or remove this line",
             ));
         }
     }
@@ -110,9 +115,9 @@ impl StoreConfig {
             }
             None if self.endpoint.is_some() => Some(NO_REGION.to_owned()),
             None => {
-                let what = "it is missing, and Amazon's buckets have one";
-                let fix =
-                    "write the bucket's region, such as \"eu-central-1\", or the endpoint of another service";
+                let what = "it is missing, but Amazon S3 requires a region";
+                let fix = "set the bucket's region, such as \"eu-central-1\", or set the endpoint of another \
+                     service";
                 problems.push(Problem::new("media.region", what, fix));
                 None
             }
@@ -121,7 +126,7 @@ impl StoreConfig {
                 problems.push(Problem::new(
                     "media.region",
                     what,
-                    "write it as the service does: \"eu-central-1\"",
+                    "use the service's name for the region, such as \"eu-central-1\"",
                 ));
                 None
             }
@@ -135,11 +140,11 @@ fn check_names(bucket: &str, prefix: &str, problems: &mut Vec<Problem>) {
             && name.chars().all(|c| c.is_ascii_alphanumeric() || "-_.".contains(c))
     };
     if !plain(bucket) {
-        let what = format!("`{bucket}` is not the name of a bucket");
-        problems.push(Problem::new("media.store", what, "write it as s3://bucket/prefix"));
+        let what = format!("`{bucket}` is not a valid bucket name");
+        problems.push(Problem::new("media.store", what, "use the form s3://bucket/prefix"));
     }
     if !prefix.is_empty() && !prefix.split('/').all(plain) {
-        let what = format!("the prefix `{prefix}` has characters that not every service keeps");
+        let what = format!("the prefix `{prefix}` contains characters that some services do not preserve");
         problems.push(Problem::new(
             "media.store",
             what,
@@ -158,16 +163,16 @@ fn endpoint(text: &str, problems: &mut Vec<Problem>) -> Option<Url> {
         _ => {
             // What stands before an `@` may be a password.
             let shown = text.rsplit('@').next().unwrap_or_default();
-            return wrong(format!("`{shown}` is not a URL"), "write it as https://s3.example.com");
+            return wrong(format!("`{shown}` is not a URL"), "use the form https://s3.example.com");
         }
     };
     if !url.username().is_empty() || url.password().is_some() {
-        return wrong("it contains a user or a password".into(), "write the access key to access_key_file");
+        return wrong("it contains a user or a password".into(), "put the access key in access_key_file");
     }
     if url.query().is_some() || url.fragment().is_some() {
         return wrong(
-            format!("`{url}` is more than the address of a server"),
-            "leave out what follows ? or #",
+            format!("`{url}` has a query or a fragment"),
+            "remove everything from the ? or # onwards",
         );
     }
     Some(url)
@@ -228,7 +233,7 @@ mod tests {
     #[test]
     fn slips_are_named_with_what_mends_them() {
         for (text, fix) in [
-            ("store = 's3://chat'", "write the bucket's region"),
+            ("store = 's3://chat'", "set the bucket's region"),
             ("store = 's3://'\nregion = 'eu'", "s3://bucket/prefix"),
             ("store = 's3://chat/a//b'\nregion = 'eu'", "single slashes"),
             ("store = 's3://chat/../b'\nregion = 'eu'", "single slashes"),
@@ -236,9 +241,9 @@ mod tests {
             ("store = 's3://chat'\nendpoint = 's3.example.com'", "https://s3.example.com"),
             ("store = 's3://chat'\nendpoint = 'https://me:hidden@s3.example.com'", "access_key_file"),
             ("store = 's3://chat'\nendpoint = 'me:hidden@s3.example.com'", "`s3.example.com` is not a URL"),
-            ("store = 's3://chat'\nendpoint = 'https://s3.example.com/?a=b'", "leave out"),
+            ("store = 's3://chat'\nendpoint = 'https://s3.example.com/?a=b'", "remove everything from"),
             ("store = 'gs://chat'", "https://storage.googleapis.com"),
-            ("store = 'https://s3.example.com/chat'", "this URL as endpoint"),
+            ("store = 'https://s3.example.com/chat'", "set endpoint to this URL"),
         ] {
             let problem = settings(text).unwrap_err();
             assert!(problem.contains(fix) && !problem.contains("hidden"), "{text}: {problem}");

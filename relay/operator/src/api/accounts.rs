@@ -30,29 +30,29 @@ const RESTORED_GUEST_DAYS: u32 = 7;
 /// Maximum number of accounts whose people are read one by one. For more, one query reads all people.
 const MAX_SINGLE_READS: usize = 200;
 
-/// An account of this relay.
+/// An account on this relay.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct AccountSummary {
-    /// The alias.
+    /// The address.
     pub alias: String,
     /// The account id.
     pub account: String,
-    /// Time of registration, milliseconds since 1970.
+    /// Time of registration, in milliseconds since 1970.
     pub created: u64,
     /// Number of active devices.
     pub devices: u64,
-    /// Number of items that wait for the devices.
+    /// Number of items queued for the account's devices.
     pub waiting: u64,
     /// Number of rooms. A deleted account remains in its rooms until the clients of other members
     /// remove it.
     pub rooms: u64,
-    /// Bytes of the files that the account keeps.
+    /// Total size of the account's files, in bytes.
     #[serde(default)]
     pub files_bytes: u64,
-    /// Bytes of files that it may keep, if that was set for this account.
+    /// The file quota in bytes, if one is set for this account.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub files_quota: Option<u64>,
-    /// Start of the last day on which a device was connected, milliseconds since 1970.
+    /// Start of the last day on which a device was connected, in milliseconds since 1970.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub active: Option<u64>,
     /// The suspension, if the account is suspended.
@@ -64,16 +64,16 @@ pub struct AccountSummary {
     /// The deletion, if the account was deleted.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub deleted: Option<DeletionInfo>,
-    /// The name that the organisation gives its person; empty for none.
+    /// The person's full name in the organisation, or empty.
     #[serde(default)]
     pub full_name: String,
-    /// Their name at the provider, or the address to which their code was sent.
+    /// The person's user name at the identity provider, or the e-mail address or phone number to which their code was sent.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub sign_in: Option<String>,
-    /// The names of their teams.
+    /// The names of the person's teams.
     #[serde(default)]
     pub teams: Vec<String>,
-    /// For a guest, the end of their stay, milliseconds since 1970.
+    /// For a guest, the end of guest access, in milliseconds since 1970.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub guest_until: Option<u64>,
 }
@@ -81,16 +81,16 @@ pub struct AccountSummary {
 /// Information about a suspension.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct SuspensionInfo {
-    /// Time since which it holds, milliseconds since 1970.
+    /// Time at which the file was refused, in milliseconds since 1970.
     pub since: u64,
-    /// The reason, which the owner can read.
+    /// The reason, which is shown to the account's owner.
     pub reason: Option<String>,
 }
 
 /// Information about a deletion.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct DeletionInfo {
-    /// Time of the deletion, milliseconds since 1970.
+    /// Time of the deletion, in milliseconds since 1970.
     pub at: u64,
     /// `owner` or `operator`.
     pub by: String,
@@ -122,14 +122,14 @@ pub struct AccountDetail {
 pub struct DeviceSummary {
     /// The device id.
     pub device: String,
-    /// Number of items that wait for the device.
+    /// Number of items queued for the device.
     pub waiting: u64,
-    /// Size of these items, bytes.
+    /// Size of the queued items, in bytes.
     pub bytes: u64,
     /// Whether the device is connected now.
     #[serde(default)]
     pub connected: bool,
-    /// Whether the operator has shut it out, or a device that could have linked it.
+    /// Whether the operator has shut out this device, or a device that could have linked it.
     #[serde(default)]
     pub shut_out: bool,
 }
@@ -150,20 +150,20 @@ pub struct AccountQuery {
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct SuspensionRequest {
-    /// The reason, which the owner can read.
+    /// The reason, which is shown to the account's owner.
     #[serde(default)]
     pub reason: Option<String>,
 }
 
-/// The request to limit the files of an account.
+/// The request to set an account's file quota.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct QuotaRequest {
-    /// Bytes of files that the account may keep. Without it, the value of the configuration applies.
+    /// The file quota in bytes. If absent, the configured quota applies.
     pub files_quota: Option<u64>,
 }
 
-/// Everything that the relay stores about an account, beside messages, which it cannot read. For the owner.
+/// Everything that the relay stores about an account, apart from the encrypted messages. Intended for the account's owner.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct AccountExport {
     /// The account.
@@ -177,26 +177,26 @@ pub struct AccountExport {
     pub all_rooms: Vec<ExportedRoom>,
     /// The accounts that this one has blocked.
     pub blocks: Vec<String>,
-    /// The accounts that have asked for the keys of this one, to write to it or invite it.
+    /// The accounts that have requested this account's keys, in order to message or invite it.
     pub key_requests: Vec<ExportedClaim>,
     /// The encrypted files.
     pub files: Vec<ExportedFile>,
-    /// How devices are woken: the settings of each, as JSON, without the secret for the push service.
+    /// The wake-up settings of each device, as JSON, without the secret for the push service.
     pub wakes: Vec<String>,
-    /// Who has signed in for the account: provider, and id there.
+    /// The sign-in of the account: the identity provider, and the person's id at that provider.
     pub sign_ins: Vec<String>,
-    /// The id of the person at the provider, according to SCIM.
+    /// The person's id at the identity provider, according to SCIM.
     pub external_id: Option<String>,
     /// The attributes that SCIM has sent, as JSON.
     pub scim: Option<String>,
-    /// What the account has reported.
+    /// The reports that the account has submitted.
     pub reports: Vec<ExportedReport>,
 }
 
 /// A report in an export.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct ExportedReport {
-    /// Time of the report, milliseconds since 1970.
+    /// Time of the report, in milliseconds since 1970.
     pub at: u64,
     /// The reason.
     pub why: String,
@@ -209,9 +209,9 @@ pub struct ExportedReport {
 pub struct ExportedDevice {
     /// The device id.
     pub device: String,
-    /// Whether it belongs to the account now.
+    /// Whether the device currently belongs to the account.
     pub active: bool,
-    /// The ends of its sessions, milliseconds since 1970.
+    /// Expiry times of the device's sessions, in milliseconds since 1970.
     pub sessions: Vec<u64>,
 }
 
@@ -224,23 +224,23 @@ pub struct ExportedRoom {
     pub hub: String,
 }
 
-/// A request for the keys of the account.
+/// A request for the account's keys.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct ExportedClaim {
-    /// The account that has asked.
+    /// The account that made the request.
     pub account: String,
-    /// Time of the request, milliseconds since 1970.
+    /// Time of the request, in milliseconds since 1970.
     pub at: u64,
 }
 
 /// A file in an export.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct ExportedFile {
-    /// The name of the encrypted file, hexadecimal.
+    /// The name of the encrypted file, in hexadecimal.
     pub file: String,
-    /// Size of the encrypted file, bytes.
+    /// Size of the encrypted file, in bytes.
     pub bytes: u64,
-    /// Time until which it is kept, milliseconds since 1970.
+    /// Time at which the file expires, in milliseconds since 1970.
     pub expires: u64,
 }
 
@@ -298,7 +298,8 @@ impl Administration {
             found = self.summary(account).await?;
         }
         found.ok_or_else(|| {
-            let why = format!("this relay has no account {which}; `posthouse-relay accounts list` lists all");
+            let why =
+                format!("this relay has no account {which}; `posthouse-relay accounts list` lists them");
             ControlFailure::unknown(why)
         })
     }
@@ -374,10 +375,10 @@ impl Administration {
     get, path = "/accounts", operation_id = "listAccounts",
     params(
         ("search" = Option<String>, Query, description = "only accounts whose name contains this text"),
-        ("after" = Option<String>, Query, description = "only accounts whose name comes after this one"),
+        ("after" = Option<String>, Query, description = "only accounts whose name sorts after this name"),
         ("limit" = Option<u32>, Query, description = "the maximum number of accounts"),
     ),
-    responses((status = 200, description = "The accounts, also deleted ones.", body = Vec<AccountSummary>))
+    responses((status = 200, description = "The accounts, including deleted ones.", body = Vec<AccountSummary>))
 )]
 async fn list(
     State(admin): State<Administration>,
@@ -391,7 +392,7 @@ async fn list(
 /// Shows an account with its devices.
 #[utoipa::path(
     get, path = "/accounts/{name}", operation_id = "showAccount",
-    params(("name" = String, Path, description = "the name, the alias or the id")),
+    params(("name" = String, Path, description = "the account's name, address or id")),
     responses((status = 200, description = "The account.", body = AccountDetail))
 )]
 async fn show(State(admin): State<Administration>, Path(name): Path<String>) -> Reply<AccountDetail> {
@@ -404,7 +405,7 @@ async fn show(State(admin): State<Administration>, Path(name): Path<String>) -> 
 /// reports.
 #[utoipa::path(
     delete, path = "/accounts/{name}", operation_id = "deleteAccount",
-    params(("name" = String, Path, description = "the name, the alias or the id")),
+    params(("name" = String, Path, description = "the account's name, address or id")),
     responses((status = 200, description = "The account is deleted.", body = DeletionResult))
 )]
 async fn delete(State(admin): State<Administration>, Path(name): Path<String>) -> Reply<DeletionResult> {
@@ -430,12 +431,12 @@ fn copies_of_store(data: &std::path::Path) -> Vec<String> {
     names
 }
 
-/// Suspends an account: its devices cannot log in, and messages wait for them.
+/// Suspends an account: its devices cannot log in, and their messages are queued.
 ///
-/// The owner is told the reason. A repeated request replaces it.
+/// The account's owner sees the reason. A repeated request replaces the reason.
 #[utoipa::path(
     put, path = "/accounts/{name}/suspension", operation_id = "suspendAccount",
-    params(("name" = String, Path, description = "the name, the alias or the id")),
+    params(("name" = String, Path, description = "the account's name, address or id")),
     request_body = SuspensionRequest,
     responses((status = 200, description = "The account is suspended.", body = AccountSummary))
 )]
@@ -457,12 +458,12 @@ async fn suspend(
     admin.changed(account).await
 }
 
-/// Ends the suspension of an account, and the deactivation of its person.
+/// Lifts an account's suspension, and reactivates the person.
 ///
-/// A guest whose stay is over gets 7 more days.
+/// A guest whose access has expired gets 7 more days.
 #[utoipa::path(
     delete, path = "/accounts/{name}/suspension", operation_id = "restoreAccount",
-    params(("name" = String, Path, description = "the name, the alias or the id")),
+    params(("name" = String, Path, description = "the account's name, address or id")),
     responses((status = 200, description = "The account is not suspended.", body = AccountSummary))
 )]
 async fn restore(State(admin): State<Administration>, Path(name): Path<String>) -> Reply<AccountSummary> {
@@ -480,10 +481,10 @@ async fn restore(State(admin): State<Administration>, Path(name): Path<String>) 
     admin.changed(account).await
 }
 
-/// Sets how many bytes of files an account may keep.
+/// Sets an account's file quota.
 #[utoipa::path(
     put, path = "/accounts/{name}/quota", operation_id = "setAccountQuota",
-    params(("name" = String, Path, description = "the name, the alias or the id")),
+    params(("name" = String, Path, description = "the account's name, address or id")),
     request_body = QuotaRequest,
     responses((status = 200, description = "The limit applies to new files.", body = AccountSummary))
 )]
@@ -498,13 +499,13 @@ async fn set_quota(
     Ok(logged(files_quota.map_or_else(|| "the default".to_owned(), |bytes| format!("{bytes} bytes")), entry))
 }
 
-/// Returns everything that the relay stores about an account, for its owner.
+/// Exports everything that the relay stores about an account, for its owner.
 ///
-/// This needs the scope `write`, and is recorded in the log.
+/// This requires the `write` scope, and is recorded in the audit log.
 #[utoipa::path(
     get, path = "/accounts/{name}/export", operation_id = "exportAccount",
-    params(("name" = String, Path, description = "the name, the alias or the id")),
-    responses((status = 200, description = "The data of the account.", body = AccountExport))
+    params(("name" = String, Path, description = "the account's name, address or id")),
+    responses((status = 200, description = "The account's data.", body = AccountExport))
 )]
 async fn export(State(admin): State<Administration>, Path(name): Path<String>) -> Reply<AccountExport> {
     let (account, entry) = admin.account(&name).await?;

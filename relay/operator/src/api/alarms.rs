@@ -30,7 +30,7 @@ const DAMAGE_MS: u64 = 7 * 24 * 60 * 60 * 1000;
 /// Wake-ups that must fail in a row. Each device chooses its push service, so a single failure says little.
 const MIN_PUSH_FAILURES: u64 = 5;
 
-/// Something that the operator should look after.
+/// A problem that needs the operator's attention.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct Alarm {
     /// What is wrong.
@@ -61,8 +61,10 @@ impl Alarm {
 
     fn of_outage(service: &str, Outage { why, at, times }: Outage) -> Self {
         let times = if times == 1 { "once".to_owned() } else { format!("{times} times in a row") };
-        let what =
-            format!("{service} has failed {times}, last {} min ago: {why}.", at.elapsed().as_secs() / 60);
+        let what = format!(
+            "{service} has failed {times}, most recently {} min ago: {why}.",
+            at.elapsed().as_secs() / 60
+        );
         Self::new(what, "See the log, and run `posthouse-relay doctor`.")
     }
 }
@@ -71,7 +73,7 @@ pub(super) fn routes() -> OpenApiRouter<ControlState> {
     OpenApiRouter::default().routes(routes!(alarms))
 }
 
-/// Returns what the operator should look after. The list is empty if everything is in order.
+/// Returns the problems that need the operator's attention. The list is empty if there are none.
 #[utoipa::path(
     get, path = "/alarms", operation_id = "alarms",
     responses((status = 200, description = "The alarms.", body = Vec<Alarm>))
@@ -80,13 +82,17 @@ async fn alarms(State(relay): State<ControlState>) -> Reply<Vec<Alarm>> {
     let (store, now) = (&relay.app.store, (relay.app.clock)());
     let mut alarms = Vec::new();
     if let Err(error) = store.ready().await {
-        alarms.push(Alarm::new(format!("The relay cannot store anything: {error}."), "See its log."));
+        alarms.push(Alarm::new(format!("The relay cannot store anything: {error}."), "See the relay's log."));
     }
     if let Ok(disk) = rustix::fs::statvfs(store.folder())
         && disk.f_bavail < disk.f_blocks / FREE_ONE_IN
     {
         let what = "Less than a tenth of the disk is free.";
-        alarms.push(Alarm::new(what, "Make space, or lower media.total_gb. A full disk stops new messages."));
+        alarms.push(Alarm::new(
+            what,
+            "Free some space, or lower media.total_gb. When the disk is full, the relay cannot accept \
+             messages.",
+        ));
     }
     alarms.extend(Box::pin(database(&relay)).await);
     alarms.extend(certificate(&relay, now));
@@ -98,25 +104,27 @@ async fn alarms(State(relay): State<ControlState>) -> Reply<Vec<Alarm>> {
     for obstacle in relay.app.network.federation().iter().flat_map(obstacles) {
         alarms.push(Alarm::new(
             format!("Federation: {}.", obstacle.what),
-            format!("To mend it, {}.", obstacle.fix),
+            format!("To fix it, {}.", obstacle.fix),
         ));
     }
     for peer in relay.administration.peer_reports().list().await.map_err(ControlFailure::failed)? {
         if peer.lag_ms().is_some_and(|lag| lag > MAX_LAG_MS) {
             let (domain, waiting) = (&peer.domain, peer.waiting());
-            let what = format!("{waiting} items have waited for {domain} for more than 10 minutes.");
+            let what = format!("{waiting} items have been waiting for {domain} for more than 10 minutes.");
             alarms.push(Alarm::new(what, format!("Run `posthouse-relay peers doctor {domain}`.")));
         }
     }
     for room in relay.app.rooms.unhealed_rooms(now) {
-        let what = format!("The room {room} has lost changes, as after a restore, and has not healed yet.");
+        let what = format!(
+            "The room {room} has lost changes, for example after a restore, and has not recovered yet."
+        );
         alarms.push(Alarm::new(
             what,
-            "It heals when its members are online. An admin of the group can also run `posthouse room move`.",
+            "It recovers when its members are online. A group admin can also run `posthouse room move`.",
         ));
     }
     for fork in store.forks().await.map_err(ControlFailure::failed)? {
-        let what = format!("{} has another state of a room than this relay.", fork.relay);
+        let what = format!("{} disagrees with this relay about the state of a room.", fork.relay);
         alarms.push(Alarm::new(what, format!("Run `posthouse-relay rooms show {}`.", fork.room)));
     }
     Ok(Json(alarms))
@@ -143,11 +151,12 @@ async fn people(store: &Store) -> Result<Vec<Alarm>, StoreError> {
     let held = store.count_people(&PeopleFilter { held: true, ..PeopleFilter::default() }).await?;
     if held > 0 {
         let what = format!(
-            "The provider has deactivated unusually many people. For {held} of them this is held: their accounts still work."
+            "The identity provider has deactivated an unusually large number of people. {held} of these \
+             deactivations are on hold, so those accounts still work."
         );
         alarms.push(Alarm::new(
             what,
-            "Confirm or discard it under People, or with `posthouse-relay people held`.",
+            "Confirm or discard the deactivations under People, or with `posthouse-relay people held`.",
         ));
     }
     if store.count_people(&PeopleFilter { scim: true, ..PeopleFilter::default() }).await? == 0 {
@@ -162,8 +171,8 @@ async fn people(store: &Store) -> Result<Vec<Alarm>, StoreError> {
             unknown.len(),
             first.name
         );
-        let fix =
-            "Find out whose they are. Delete them, or enter a sign-in with `posthouse-relay people set`.";
+        let fix = "Find out who owns these accounts. Then delete them, or add a sign-in with `posthouse-relay \
+             people set`.";
         alarms.push(Alarm::new(what, fix));
     }
     Ok(alarms)
@@ -176,15 +185,15 @@ fn certificate(relay: &ControlState, now: Millis) -> Vec<Alarm> {
         let fix = "See the log, and run `posthouse-relay doctor`.";
         if standing::lacks_certificate(acme) {
             alarms.push(Alarm::new(
-                "The relay has no certificate of the authority yet, so clients refuse it.",
+                "The relay has no certificate from the certificate authority yet, so clients cannot \
+                 connect.",
                 fix,
             ));
         }
         let failure = standing::last_failure(acme);
-        alarms
-            .extend(failure.map(|why| {
-                Alarm::new(format!("The last request for a certificate has failed: {why}."), fix)
-            }));
+        alarms.extend(
+            failure.map(|why| Alarm::new(format!("The last certificate request failed: {why}."), fix)),
+        );
     }
     let notice = match PemPair::read(files).and_then(|pair| pair.load()) {
         Ok(tls) => tls
@@ -219,13 +228,15 @@ fn files(relay: &ControlState, upkeep: &Upkeep, now: Millis) -> Vec<Alarm> {
     let problem = place.tenure.and_then(|tenure| tenure.problem());
     alarms.extend(problem.map(|what| Alarm::of_clauses(&what, Tenure::FIX)));
     if place.missing > 0 {
-        let what = format!("The place for files lacks {} of the files that the store lists.", place.missing);
-        let fix = "Copy them there or correct media.store, and restart the relay. Otherwise this ends when they expire.";
+        let what =
+            format!("The file storage is missing {} of the files that the store lists.", place.missing);
+        let fix = "Copy the files there or correct media.store, then restart the relay. Otherwise this alarm \
+             ends when the files expire.";
         alarms.push(Alarm::new(what, fix));
     }
     if let Some(found) = upkeep.last_damage.filter(|found| now < found.after(DAMAGE_MS)) {
         let hours = now.0.saturating_sub(found.0) / (60 * 60 * 1000);
-        let what = format!("A damaged part of a file was found {hours} h ago.");
+        let what = format!("A damaged file chunk was found {hours} h ago.");
         alarms.push(Alarm::new(what, "Check the disk or the bucket. The log names the file."));
     }
     alarms
@@ -234,7 +245,7 @@ fn files(relay: &ControlState, upkeep: &Upkeep, now: Millis) -> Vec<Alarm> {
 fn outages(relay: &ControlState) -> impl Iterator<Item = Alarm> + use<> {
     let outages = relay.app.store.outages();
     let services = [
-        ("The storage for files", relay.app.blobs.outage()),
+        ("The file storage", relay.app.blobs.outage()),
         ("Sending a code by e-mail", outages.codes("email").outage()),
         ("Sending a code to a phone", outages.codes("phone").outage()),
         ("Single sign-on", outages.sign_in.outage()),

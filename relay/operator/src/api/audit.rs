@@ -49,19 +49,18 @@ pub(crate) async fn record(State(admin): State<Administration>, request: Request
         Ok(id) => id,
         // The operator must be able to act while the store fails, for example to reload the configuration.
         Err(error) if is_local => {
-            tracing::warn!(%error, "a request of an operator could not be written to the log of administration");
+            tracing::warn!(%error, "an operator's request could not be written to the audit log");
             return next.run(request).await;
         }
         Err(error) => {
-            let why =
-                format!("nothing was done, because the log of administration cannot be written: {error}");
+            let why = format!("nothing was done, because the audit log cannot be written: {error}");
             return ControlFailure::failed(why).into_response();
         }
     };
     let response = next.run(request).await;
     let detail = response.extensions().get::<LogDetail>().map(|detail| detail.0.clone());
     if let Err(error) = admin.store.finish_audit_entry(id, response.status().as_u16(), detail).await {
-        tracing::warn!(%error, "the result of a request could not be written to the log of administration");
+        tracing::warn!(%error, "the result of a request could not be written to the audit log");
     }
     response
 }

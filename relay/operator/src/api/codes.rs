@@ -11,18 +11,18 @@ use utoipa_axum::routes;
 use super::administration::Administration;
 use super::reply::{ControlFailure, Reply};
 
-/// Codes to phone numbers with one beginning, on one day. Many that nobody enters are a sign of fraud.
+/// The codes sent on one day to phone numbers with the same prefix. Many unused codes are a sign of fraud.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct CodeCount {
-    /// Start of the day, milliseconds since 1970.
+    /// Start of the day, in milliseconds since 1970.
     pub day: u64,
-    /// The beginning of the numbers.
+    /// The phone number prefix.
     pub prefix: String,
     /// Number of codes that were sent.
     pub sent: u64,
     /// Number of codes that were entered.
     pub entered: u64,
-    /// Whether no more codes are sent to such numbers on this day, because too few were entered.
+    /// Whether this prefix is blocked for the rest of the day because too few codes were entered.
     pub closed: bool,
 }
 
@@ -37,10 +37,10 @@ pub(super) fn routes() -> OpenApiRouter<Administration> {
     OpenApiRouter::default().routes(routes!(list))
 }
 
-/// Counts the codes to phone numbers in the last 30 days, by day and beginning of the number.
+/// Counts the codes sent to phone numbers in the last 30 days, by day and prefix.
 #[utoipa::path(
     get, path = "/codes", operation_id = "countCodes",
-    responses((status = 200, description = "The numbers, newest day first.", body = Vec<CodeCount>))
+    responses((status = 200, description = "The counts, newest day first.", body = Vec<CodeCount>))
 )]
 async fn list(State(admin): State<Administration>) -> Reply<Vec<CodeCount>> {
     let counted = admin.store.code_counts().await.map_err(ControlFailure::failed)?;

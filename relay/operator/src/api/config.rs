@@ -13,14 +13,14 @@ use utoipa_axum::routes;
 
 use super::reply::{ControlFailure, Reply};
 
-/// What has changed since the configuration was read last.
+/// What has changed since the configuration was last read.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct ConfigChanges {
-    /// Keys whose new values are in force now. `http.certificate` is a new certificate.
+    /// Keys whose new values are now in effect. `http.certificate` means a new certificate.
     pub applied: Vec<String>,
-    /// Keys whose new values are in force after a restart.
+    /// Keys whose new values take effect after a restart.
     pub at_restart: Vec<String>,
-    /// What could not be applied, with what to do.
+    /// Changes that could not be applied, and how to fix them.
     pub problems: Vec<String>,
 }
 
@@ -47,7 +47,7 @@ fn running(config: &ConfigSlot) -> Result<&dyn RunningConfig, ControlFailure> {
     config.get().map(AsRef::as_ref).ok_or_else(starting)
 }
 
-/// Returns the settings in force, and where each comes from. Secrets are not shown.
+/// Returns the current settings and the source of each. Secrets are not shown.
 #[utoipa::path(
     get, path = "/config", operation_id = "showConfig",
     responses((status = 200, description = "All settings, sorted by key.", body = Vec<Setting>))
@@ -56,9 +56,9 @@ async fn show(State(config): State<ConfigSlot>) -> Reply<Vec<Setting>> {
     Ok(Json(running(&config)?.settings().await))
 }
 
-/// Reads the configuration and the certificate again, and applies what needs no restart.
+/// Reloads the configuration and the certificate, and applies the changes that need no restart.
 ///
-/// A configuration with mistakes is refused and changes nothing.
+/// An invalid configuration is rejected and changes nothing.
 #[utoipa::path(
     post, path = "/config/reload", operation_id = "reloadConfig",
     responses((status = 200, description = "What has changed.", body = ConfigChanges))

@@ -26,7 +26,7 @@ pub(super) fn alias_name(written: &str, domain: &Domain) -> Result<AliasName, Co
 /// Transliterates a name into an alias.
 pub(super) fn alias_for(name: &str) -> Result<AliasName, ControlFailure> {
     names::alias_for(name)
-        .ok_or_else(|| ControlFailure::refused("no alias can be made of this name; give one"))
+        .ok_or_else(|| ControlFailure::refused("no address can be derived from this name; specify one"))
 }
 
 pub(super) fn full_name(written: &str) -> Result<String, ControlFailure> {
@@ -40,7 +40,9 @@ pub(super) fn full_name(written: &str) -> Result<String, ControlFailure> {
 pub(super) fn sign_in(written: &str) -> Result<Option<String>, ControlFailure> {
     let sign_in = written.trim().to_lowercase();
     if sign_in.len() > MAX_SIGN_IN || sign_in.contains(char::is_control) {
-        return Err(ControlFailure::refused(format!("a sign-in is one line of at most {MAX_SIGN_IN} bytes")));
+        return Err(ControlFailure::refused(format!(
+            "a sign-in must be one line of at most {MAX_SIGN_IN} bytes"
+        )));
     }
     Ok((!sign_in.is_empty()).then_some(sign_in))
 }
@@ -48,10 +50,11 @@ pub(super) fn sign_in(written: &str) -> Result<Option<String>, ControlFailure> {
 pub(super) fn team_name(written: &str) -> Result<String, ControlFailure> {
     let name = names::cleaned(written);
     if name.is_empty() || written.trim().len() > MAX_TEAM_NAME {
-        return Err(ControlFailure::refused(format!("the name of a team has 1 to {MAX_TEAM_NAME} bytes")));
+        return Err(ControlFailure::refused(format!("a team name must have 1 to {MAX_TEAM_NAME} bytes")));
     }
     if name.eq_ignore_ascii_case(EVERYBODY) {
-        let why = format!("the team {EVERYBODY} always exists, and has all listed people; name another one");
+        let why =
+            format!("the team {EVERYBODY} is built in and contains all listed people; choose another name");
         return Err(ControlFailure::refused(why));
     }
     Ok(name)
@@ -59,7 +62,7 @@ pub(super) fn team_name(written: &str) -> Result<String, ControlFailure> {
 
 pub(super) fn team_names(written: &[String]) -> Result<Vec<String>, ControlFailure> {
     if written.len() > MAX_TEAMS {
-        return Err(ControlFailure::refused(format!("name at most {MAX_TEAMS} teams at once")));
+        return Err(ControlFailure::refused(format!("specify at most {MAX_TEAMS} teams at once")));
     }
     written.iter().map(|name| team_name(name)).collect()
 }
@@ -67,7 +70,7 @@ pub(super) fn team_names(written: &[String]) -> Result<Vec<String>, ControlFailu
 /// Returns the end of a guest's stay that begins now.
 pub(super) fn end_of_stay(now: Millis, days: u32) -> Result<Millis, ControlFailure> {
     if !(1..=MAX_GUEST_DAYS).contains(&days) {
-        return Err(ControlFailure::refused(format!("a guest stays for 1 to {MAX_GUEST_DAYS} days")));
+        return Err(ControlFailure::refused(format!("guest access must last 1 to {MAX_GUEST_DAYS} days")));
     }
     Ok(now.after(u64::from(days) * DAY_MS))
 }

@@ -21,9 +21,9 @@ const NOTICE_MS: u64 = 30 * 24 * 60 * 60 * 1000;
 #[derive(Debug, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct DeviceAccess {
-    /// The id of the device, or the start of it.
+    /// The device id, or a prefix of it.
     pub device: String,
-    /// Whether it is shut out.
+    /// Whether the device is shut out.
     pub shut_out: bool,
 }
 
@@ -31,13 +31,13 @@ pub(super) fn routes() -> OpenApiRouter<Administration> {
     OpenApiRouter::default().routes(routes!(release)).routes(routes!(set_access))
 }
 
-/// Deletes an account, and reserves its name for a new one. This cannot be undone.
+/// Deletes an account, and reserves its name for a new account. This cannot be undone.
 ///
-/// The person keeps their full name, sign-in and teams. The name of an account that was deleted before goes to a new person.
+/// The person keeps their full name, sign-in and teams. If the account was already deleted, its name goes to a new person.
 #[utoipa::path(
     post, path = "/accounts/{name}/release", operation_id = "releaseName",
-    params(("name" = String, Path, description = "the name, the alias or the id")),
-    responses((status = 200, description = "The person with the link for their new account.", body = PersonSummary))
+    params(("name" = String, Path, description = "the account's name, address or id")),
+    responses((status = 200, description = "The person, with the invitation link for their new account.", body = PersonSummary))
 )]
 async fn release(State(admin): State<Administration>, Path(name): Path<String>) -> Logged<PersonSummary> {
     let (account, entry) = admin.account(&name).await?;
@@ -49,13 +49,14 @@ async fn release(State(admin): State<Administration>, Path(name): Path<String>) 
             .is_some_and(|person| person.deactivated.is_some())
     {
         return Err(ControlFailure::refused(format!(
-            "{} is deactivated or suspended; first restore the account, or delete it if the name is for somebody else",
+            "{} is deactivated or suspended; restore the account first, or delete it if the name is for \
+             someone else",
             entry.alias
         )));
     }
     let person = admin.store.release_name((admin.clock)(), account).await?.ok_or_else(|| {
         ControlFailure::refused(
-            "this name was released before; `posthouse-relay people invite NAME` makes a new link",
+            "this name has already been released; `posthouse-relay people invite NAME` creates a new link",
         )
     })?;
     tracing::info!(?account, "the name of an account was released by the operator");
@@ -65,10 +66,10 @@ async fn release(State(admin): State<Administration>, Path(name): Path<String>) 
 
 /// Shuts a device out of the relay until its owner revokes it, or lets it in again.
 ///
-/// Devices that are added to the account meanwhile are shut out too, because a thief could have linked them.
+/// Devices that are added to the account in the meantime are also shut out, because a thief could have linked them.
 #[utoipa::path(
     patch, path = "/accounts/{name}/devices", operation_id = "setDeviceAccess", request_body = DeviceAccess,
-    params(("name" = String, Path, description = "the name, the alias or the id")),
+    params(("name" = String, Path, description = "the account's name, address or id")),
     responses((status = 200, description = "The account.", body = AccountDetail))
 )]
 async fn set_access(
@@ -80,8 +81,10 @@ async fn set_access(
     let mut devices = admin.store.count_devices(&account).await?;
     devices.retain(|count| !start.is_empty() && count.device.to_string().starts_with(&start));
     let [found] = &devices[..] else {
-        let why =
-            format!("no single device has the id {start}; `posthouse-relay accounts show {name}` lists all");
+        let why = format!(
+            "the id {start} does not match exactly one device; `posthouse-relay accounts show {name}` \
+                 lists them"
+        );
         return Err(ControlFailure::unknown(why));
     };
     let who = MailboxKey { account, device: found.device };
@@ -97,7 +100,8 @@ async fn set_access(
         admin.store.add_notice(row).await?;
     } else if admin.store.shut_devices(&account).await?.contains(&who.device) {
         return Err(ControlFailure::refused(
-            "this device was added after another one was shut out; it works when that one is revoked or let in",
+            "this device was added after another device was shut out; it will work once the other device \
+             is revoked or let in",
         ));
     }
     let detail = if shut_out { "a device is shut out" } else { "a device is let in" };
@@ -106,8 +110,8 @@ async fn set_access(
 
 fn notice(who: MailboxKey) -> String {
     format!(
-        "Your device {0:.8} is shut out of this relay. If it is lost or stolen, revoke it in your list of devices, or with: \
-         posthouse device revoke {0:.8}",
+        "Your device {0:.8} has been shut out of this relay. If it is lost or stolen, revoke it in your \
+         device list, or with: posthouse device revoke {0:.8}",
         who.device.to_string()
     )
 }

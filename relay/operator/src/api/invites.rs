@@ -33,20 +33,20 @@ const MAX_NOTE: usize = 200;
 /// Length of the id of an invite, bytes of the token's hash.
 const ID: usize = 6;
 
-/// The request to make an invite.
+/// The request to create an invitation.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(default, deny_unknown_fields)]
 pub struct NewInviteRequest {
-    /// Number of accounts that can be registered with it.
+    /// Number of accounts that can be registered with the invitation.
     pub uses: u32,
     /// Number of days until it expires.
     pub expires_days: u32,
-    /// A remark for the list of invites.
+    /// A note for the list of invitations.
     pub note: Option<String>,
-    /// Names of the teams that its users join. A missing team is created when the first one does.
+    /// Names of the teams that the invited users join. A missing team is created when the first user joins it.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub teams: Vec<String>,
-    /// Makes its users guests, who stay for so many days.
+    /// Makes the invited users guests for this number of days.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub guest_days: Option<u32>,
 }
@@ -57,37 +57,37 @@ impl Default for NewInviteRequest {
     }
 }
 
-/// A new invite. The relay stores only the hash of its token.
+/// A new invitation. The relay stores only the hash of its token.
 #[derive(Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct NewInvite {
     /// The token.
     pub token: String,
     /// A link with the relay and the token, for the new person.
     pub link: String,
-    /// The invite in the list.
+    /// The invitation as it appears in the list.
     #[serde(flatten)]
     pub summary: InviteSummary,
 }
 
-/// An invite that can still be used.
+/// An invitation that can still be used.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct InviteSummary {
     /// Its id.
     pub id: String,
-    /// The operator's remark.
+    /// The operator's note.
     pub note: Option<String>,
     /// Number of accounts that can still be registered with it.
     pub uses_left: u64,
-    /// Time at which it was made, milliseconds since 1970.
+    /// Time of creation, in milliseconds since 1970.
     pub created: u64,
-    /// Time at which it expires, milliseconds since 1970.
+    /// Time at which it expires, in milliseconds since 1970.
     pub expires: u64,
-    /// In the list, the name of the only person who can use it.
+    /// The name of the only person who can use the invitation. Set only in the list.
     pub person: Option<String>,
-    /// Names of the teams that its users join.
+    /// Names of the teams that the invited users join.
     #[serde(default)]
     pub teams: Vec<String>,
-    /// Days for which its users stay, if they are guests.
+    /// Days of guest access, if the invited users are guests.
     pub guest_days: Option<u32>,
 }
 
@@ -134,10 +134,10 @@ impl Administration {
     }
 }
 
-/// Lists the invites that can still be used, newest first.
+/// Lists the invitations that can still be used, newest first.
 #[utoipa::path(
     get, path = "/invites", operation_id = "listInvites",
-    responses((status = 200, description = "The invites.", body = Vec<InviteSummary>))
+    responses((status = 200, description = "The invitations.", body = Vec<InviteSummary>))
 )]
 async fn list(State(admin): State<Administration>) -> Reply<Vec<InviteSummary>> {
     let rows = admin.store.invites((admin.clock)()).await.map_err(ControlFailure::failed)?;
@@ -153,21 +153,21 @@ async fn list(State(admin): State<Administration>) -> Reply<Vec<InviteSummary>> 
     Ok(Json(rows.iter().map(summary).collect()))
 }
 
-/// Makes an invite.
+/// Creates an invitation.
 #[utoipa::path(
     post, path = "/invites", operation_id = "invite", request_body = NewInviteRequest,
-    responses((status = 200, description = "The invite with its token.", body = NewInvite))
+    responses((status = 200, description = "The invitation and its token.", body = NewInvite))
 )]
 async fn create(
     State(admin): State<Administration>,
     Json(request): Json<NewInviteRequest>,
 ) -> Logged<NewInvite> {
     if request.uses == 0 || !(1..=MAX_DAYS).contains(&request.expires_days) {
-        let why = format!("an invite needs at least 1 use, and 1 to {MAX_DAYS} days");
+        let why = format!("an invitation must allow at least 1 use and be valid for 1 to {MAX_DAYS} days");
         return Err(ControlFailure::refused(why));
     }
     if request.note.as_ref().is_some_and(|note| note.len() > MAX_NOTE) {
-        return Err(ControlFailure::refused(format!("the remark may have at most {MAX_NOTE} bytes")));
+        return Err(ControlFailure::refused(format!("the note may have at most {MAX_NOTE} bytes")));
     }
     let NewInviteRequest { uses, expires_days, note, teams, guest_days } = request;
     let (teams, mut terms) = (fields::team_names(&teams)?, format!("uses {uses}, days {expires_days}"));
@@ -184,11 +184,11 @@ async fn create(
     Ok(logged(format!("invite {}, {terms}", made.summary.id), made))
 }
 
-/// Withdraws an invite. Accounts that were registered with it stay.
+/// Withdraws an invitation. Accounts that were registered with it are not affected.
 #[utoipa::path(
     delete, path = "/invites/{id}", operation_id = "withdrawInvite",
-    params(("id" = String, Path, description = "the id, or the start of it")),
-    responses((status = 200, description = "The invite cannot be used any more.", body = InviteSummary))
+    params(("id" = String, Path, description = "the id, or a prefix of it")),
+    responses((status = 200, description = "The invitation can no longer be used.", body = InviteSummary))
 )]
 async fn withdraw(State(admin): State<Administration>, Path(id): Path<String>) -> Logged<InviteSummary> {
     let rows = admin.store.invites((admin.clock)()).await.map_err(ControlFailure::failed)?;
@@ -196,7 +196,9 @@ async fn withdraw(State(admin): State<Administration>, Path(id): Path<String>) -
     let mut found =
         rows.iter().filter(|row| !id.is_empty() && hex::encode(&row.token_hash[..ID]).starts_with(&id));
     let (Some(row), None) = (found.next(), found.next()) else {
-        let why = format!("no single invite has the id {id}; `posthouse-relay invites list` lists all");
+        let why = format!(
+            "the id {id} does not match exactly one invitation; `posthouse-relay invites list` lists them"
+        );
         return Err(ControlFailure::unknown(why));
     };
     admin.store.withdraw_invite(row.token_hash).await.map_err(ControlFailure::failed)?;

@@ -51,7 +51,7 @@ async fn rotate(
     Ok(logged(rotation.which.to_string(), replaced.map_err(ControlFailure::failed)?))
 }
 
-/// Replaces the key to which mailbags for this relay are encrypted.
+/// Replaces the key that encrypts mailbags for this relay.
 #[utoipa::path(post, path = "/keys/mailbag/rotate", operation_id = "rotateMailbagKey", responses((status = 200, description = "The key is replaced.", body = MailbagKeyReplacement)))]
 async fn rotate_mailbag(State(relay): State<ControlState>) -> Reply<MailbagKeyReplacement> {
     relay.keyring.rotate_mailbag().await.map(Json).map_err(ControlFailure::failed)

@@ -18,21 +18,21 @@ const MAX_ENTRIES: u32 = 10_000;
 /// Length of the id of a person, characters.
 const PERSON_ID: usize = 32;
 
-/// A request to change something, or to export an account.
+/// An audit log entry: a request to change something, or to export an account.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct LogEntry {
-    /// Time of the request, milliseconds since 1970.
+    /// Time of the request, in milliseconds since 1970.
     pub at: u64,
     /// The name of the token, or `local` for commands on the relay's machine.
     pub who: String,
-    /// What was to be done: the HTTP method, and the path.
+    /// The requested action: the HTTP method and the path.
     pub request: String,
-    /// What was set or made, if the path does not tell it.
+    /// What was set or created, if the path does not show it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub detail: Option<String>,
-    /// Whether it was done.
+    /// Whether the request succeeded.
     pub done: bool,
-    /// Whether the result is unknown: the request still runs, or was interrupted. It may have had an effect.
+    /// Whether the result is unknown because the request is still running or was interrupted. It may have had an effect.
     #[serde(default)]
     pub unfinished: bool,
 }
@@ -48,7 +48,7 @@ pub(super) fn routes() -> OpenApiRouter<Administration> {
     OpenApiRouter::default().routes(routes!(log))
 }
 
-/// Returns what operators have changed, newest first.
+/// Returns the audit log of operators' changes, newest first.
 #[utoipa::path(
     get, path = "/log", operation_id = "log", 
     params(("limit" = Option<u32>, Query, description = "the maximum number of entries, 100 by default")),

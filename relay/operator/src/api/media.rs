@@ -19,29 +19,29 @@ const MAX_ENTRIES: u32 = 100_000;
 /// Maximum length of a remark, bytes.
 const MAX_NOTE: usize = 500;
 
-/// What an account keeps in files.
+/// An account's file storage usage.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct MediaAccount {
-    /// The alias.
+    /// The address.
     pub alias: Option<String>,
     /// The account id.
     pub account: String,
     /// Number of files.
     pub files: u64,
-    /// Bytes of these files.
+    /// Total size of the files, in bytes.
     pub files_bytes: u64,
-    /// Bytes of files that it may keep.
+    /// The account's file quota, in bytes.
     pub files_quota: u64,
 }
 
-/// A file, or a name that is refused.
+/// A stored file, or the name of a refused file.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct MediaFile {
-    /// The name of the encrypted file, hexadecimal.
+    /// The name of the encrypted file, in hexadecimal.
     pub file: String,
-    /// Bytes that this relay has of it.
+    /// Number of bytes of the file that this relay stores.
     pub bytes: u64,
-    /// Number of accounts of this relay that keep it. 0 if it belongs to another relay.
+    /// Number of accounts on this relay that keep the file. 0 if the file belongs to another relay.
     pub accounts: u64,
     /// The refusal, if the file is refused.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -51,9 +51,9 @@ pub struct MediaFile {
 /// The refusal of a file.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct FileRefusal {
-    /// Time since which it holds, milliseconds since 1970.
+    /// Time at which the file was refused, in milliseconds since 1970.
     pub since: u64,
-    /// The operator's remark.
+    /// The operator's note.
     pub note: Option<String>,
 }
 
@@ -61,15 +61,15 @@ pub struct FileRefusal {
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct FileRefusalRequest {
-    /// A remark, which only operators see.
+    /// A note that only operators see.
     #[serde(default)]
     pub note: Option<String>,
 }
 
-/// The result of deleting the files of an account.
+/// The result of deleting an account's files.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct DeletedFiles {
-    /// Number of files that the account does not keep any more.
+    /// Number of files that were removed from the account.
     pub files: u64,
 }
 
@@ -97,7 +97,8 @@ pub(super) fn routes() -> OpenApiRouter<Administration> {
 impl Administration {
     fn blobs(&self) -> Result<&Blobs, ControlFailure> {
         self.blobs.as_ref().ok_or_else(|| {
-            let why = "files can only be deleted or refused while the relay runs; start it with `posthouse-relay serve`";
+            let why = "files can only be deleted or refused while the relay is running; start it with \
+                 `posthouse-relay serve`";
             ControlFailure::refused(why)
         })
     }
@@ -117,15 +118,15 @@ impl Administration {
 /// Reads the name of a file.
 fn name(text: &str) -> Result<BlobName, ControlFailure> {
     text.parse().map_err(|_| {
-        ControlFailure::unknown(format!("`{text}` is not the name of a file: it has 64 hexadecimal digits"))
+        ControlFailure::unknown(format!("`{text}` is not a file name: a file name has 64 hexadecimal digits"))
     })
 }
 
-/// Lists how much accounts keep in files, the largest first.
+/// Lists the file storage usage of each account, largest first.
 #[utoipa::path(
     get, path = "/media", operation_id = "listMedia",
     params(("limit" = Option<u32>, Query, description = "the maximum number of accounts, 1000 by default")),
-    responses((status = 200, description = "The accounts that keep files.", body = Vec<MediaAccount>))
+    responses((status = 200, description = "The accounts that have files.", body = Vec<MediaAccount>))
 )]
 async fn list(
     State(admin): State<Administration>,
@@ -145,7 +146,7 @@ async fn list(
     Ok(Json(all))
 }
 
-/// Lists the files that are refused, newest first.
+/// Lists the refused files, newest first.
 #[utoipa::path(
     get, path = "/media/refused", operation_id = "listRefusedFiles",
     params(("limit" = Option<u32>, Query, description = "the maximum number of files, 1000 by default")),
@@ -165,21 +166,21 @@ async fn list_refused(
     Ok(Json(found.into_iter().map(file).collect()))
 }
 
-/// Shows a file: how much this relay has of it, how many accounts keep it, and whether it is refused.
+/// Shows a file: how much of it this relay stores, how many accounts keep it, and whether it is refused.
 #[utoipa::path(
     get, path = "/media/{file}", operation_id = "showFile",
-    params(("file" = String, Path, description = "the name of the encrypted file, hexadecimal")),
+    params(("file" = String, Path, description = "the name of the encrypted file, in hexadecimal")),
     responses((status = 200, description = "The file.", body = MediaFile))
 )]
 async fn show(State(admin): State<Administration>, Path(file): Path<String>) -> Reply<MediaFile> {
     admin.file(name(&file)?).await.map(Json).map_err(ControlFailure::failed)
 }
 
-/// Deletes a file for all accounts of this relay. Whoever still has it can upload it again, unless it is refused.
+/// Deletes a file for all accounts on this relay. Anyone who still has the file can upload it again, unless it is refused.
 #[utoipa::path(
     delete, path = "/media/{file}", operation_id = "deleteFile",
-    params(("file" = String, Path, description = "the name of the encrypted file, hexadecimal")),
-    responses((status = 200, description = "The file is deleted. The answer shows what it was.", body = MediaFile))
+    params(("file" = String, Path, description = "the name of the encrypted file, in hexadecimal")),
+    responses((status = 200, description = "The file is deleted. The response describes the deleted file.", body = MediaFile))
 )]
 async fn delete(State(admin): State<Administration>, Path(file): Path<String>) -> Reply<MediaFile> {
     let (blobs, blob) = (admin.blobs()?, name(&file)?);
@@ -191,12 +192,12 @@ async fn delete(State(admin): State<Administration>, Path(file): Path<String>) -
     Ok(Json(found))
 }
 
-/// Refuses a file, and deletes it: this relay neither takes it again nor passes it on.
+/// Refuses a file and deletes it. This relay will neither accept nor forward the file again.
 ///
-/// A repeated request replaces the remark.
+/// A repeated request replaces the note.
 #[utoipa::path(
     put, path = "/media/{file}/refusal", operation_id = "refuseFile",
-    params(("file" = String, Path, description = "the name of the encrypted file, hexadecimal")),
+    params(("file" = String, Path, description = "the name of the encrypted file, in hexadecimal")),
     request_body = FileRefusalRequest,
     responses((status = 200, description = "The file is refused.", body = MediaFile))
 )]
@@ -208,7 +209,7 @@ async fn refuse(
     let (blobs, blob) = (admin.blobs()?, name(&file)?);
     let note = note.map(|note| note.trim().to_owned()).filter(|note| !note.is_empty());
     if note.as_ref().is_some_and(|note| note.len() > MAX_NOTE) {
-        return Err(ControlFailure::refused(format!("the remark may have at most {MAX_NOTE} bytes")));
+        return Err(ControlFailure::refused(format!("the note may have at most {MAX_NOTE} bytes")));
     }
     let refused = RefusedBlob { blob, since: (admin.clock)(), note };
     blobs.refuse_file(refused).await.map_err(ControlFailure::failed)?;
@@ -216,27 +217,28 @@ async fn refuse(
     admin.file(blob).await.map(Json).map_err(ControlFailure::failed)
 }
 
-/// Ends the refusal of a file. Whoever still has it can upload it again.
+/// Allows a refused file again. Anyone who still has the file can upload it.
 #[utoipa::path(
     delete, path = "/media/{file}/refusal", operation_id = "allowFile",
-    params(("file" = String, Path, description = "the name of the encrypted file, hexadecimal")),
-    responses((status = 200, description = "The file is not refused any more.", body = MediaFile))
+    params(("file" = String, Path, description = "the name of the encrypted file, in hexadecimal")),
+    responses((status = 200, description = "The file is no longer refused.", body = MediaFile))
 )]
 async fn allow(State(admin): State<Administration>, Path(file): Path<String>) -> Reply<MediaFile> {
     let blob = name(&file)?;
     if !admin.store.allow_blob(blob).await.map_err(ControlFailure::failed)? {
-        let why =
-            format!("the file {blob} is not refused; `posthouse-relay media refused` lists all that are");
+        let why = format!(
+            "the file {blob} is not refused; `posthouse-relay media refused` lists the refused files"
+        );
         return Err(ControlFailure::unknown(why));
     }
     admin.file(blob).await.map(Json).map_err(ControlFailure::failed)
 }
 
-/// Deletes all files that an account keeps. Files that other accounts keep, too, remain for them.
+/// Deletes all of an account's files. Files that other accounts also keep remain available to those accounts.
 #[utoipa::path(
     delete, path = "/accounts/{name}/media", operation_id = "deleteFilesOfAccount",
-    params(("name" = String, Path, description = "the name, the alias or the id")),
-    responses((status = 200, description = "The account keeps no files.", body = DeletedFiles))
+    params(("name" = String, Path, description = "the account's name, address or id")),
+    responses((status = 200, description = "The account has no files.", body = DeletedFiles))
 )]
 async fn delete_files_of(
     State(admin): State<Administration>,

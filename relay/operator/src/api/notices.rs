@@ -19,16 +19,16 @@ const MAX_DAYS: u32 = 365;
 /// A day, milliseconds.
 const DAY_MS: u64 = 24 * 60 * 60 * 1000;
 
-/// The request to tell people something.
+/// The request to send a notice.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct NewNotice {
     /// The text.
     pub text: String,
-    /// The only account that gets it: its name, alias or id. Without it, everybody does.
+    /// The name, address or id of the only recipient. If absent, everyone gets the notice.
     #[serde(default)]
     pub to: Option<String>,
-    /// Number of days in which people get it, 7 by default.
+    /// Number of days for which the notice is delivered, 7 by default.
     #[serde(default)]
     pub days: Option<u32>,
 }
@@ -38,34 +38,34 @@ pub struct NewNotice {
 pub struct NoticeSummary {
     /// Its number.
     pub id: u64,
-    /// Time at which it was made, milliseconds since 1970.
+    /// Time of creation, in milliseconds since 1970.
     pub created: u64,
-    /// Time after which nobody gets it any more, milliseconds since 1970.
+    /// Time at which the notice expires, in milliseconds since 1970.
     pub expires: u64,
-    /// The alias of the only account that gets it.
+    /// The address of the only recipient.
     pub to: Option<String>,
     /// The text.
     pub text: String,
 }
 
-/// A report about somebody.
+/// A report about a user.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct ReportSummary {
     /// Its number.
     pub id: u64,
-    /// Time of the report, milliseconds since 1970.
+    /// Time of the report, in milliseconds since 1970.
     pub created: u64,
-    /// The alias of the account that reports.
+    /// The address of the reporting account.
     pub by: Option<String>,
-    /// The alias of the reported account, as the reporter knows it.
+    /// The address of the reported account, as the reporter knows it.
     pub about: Option<String>,
     /// The id of the reported account.
     pub about_account: String,
     /// The reason.
     pub why: Option<String>,
-    /// The messages that the reporter shows. Nothing proves that they are genuine.
+    /// The messages that the reporter included. There is no proof that they are genuine.
     pub messages: Vec<ReportedMessage>,
-    /// Time at which it was closed, milliseconds since 1970.
+    /// Time at which it was closed, in milliseconds since 1970.
     pub closed: Option<u64>,
 }
 
@@ -119,7 +119,7 @@ impl Administration {
     }
 }
 
-/// Lists the notices that people still get, newest first.
+/// Lists the active notices, newest first.
 #[utoipa::path(
     get, path = "/notices", operation_id = "listNotices",
     responses((status = 200, description = "The notices.", body = Vec<NoticeSummary>))
@@ -133,10 +133,9 @@ async fn list_notices(State(admin): State<Administration>) -> Reply<Vec<NoticeSu
     Ok(Json(all))
 }
 
-/// Tells everybody something, or one person.
+/// Sends a notice to everyone, or to one person.
 ///
-/// Each device shows it once, as a notice of the relay: devices that are connected within an hour, the others
-/// when they connect.
+/// Each device shows the notice once. Connected devices get it within an hour, and other devices get it when they connect.
 #[utoipa::path(
     post, path = "/notices", operation_id = "notify", request_body = NewNotice,
     responses((status = 200, description = "The notice.", body = NoticeSummary))
@@ -144,11 +143,11 @@ async fn list_notices(State(admin): State<Administration>) -> Reply<Vec<NoticeSu
 async fn notify(State(admin): State<Administration>, Json(new): Json<NewNotice>) -> Logged<NoticeSummary> {
     let text = new.text.trim().to_owned();
     if text.is_empty() || text.len() > MAX_NOTICE {
-        return Err(ControlFailure::refused(format!("a notice has 1 to {MAX_NOTICE} bytes")));
+        return Err(ControlFailure::refused(format!("a notice must have 1 to {MAX_NOTICE} bytes")));
     }
     let days = new.days.unwrap_or(7);
     if !(1..=MAX_DAYS).contains(&days) {
-        return Err(ControlFailure::refused(format!("a notice is kept for 1 to {MAX_DAYS} days")));
+        return Err(ControlFailure::refused(format!("a notice must be valid for 1 to {MAX_DAYS} days")));
     }
     let account = match &new.to {
         Some(name) => Some(admin.living(name).await?),
@@ -163,11 +162,11 @@ async fn notify(State(admin): State<Administration>, Json(new): Json<NewNotice>)
     Ok(logged(detail, admin.notice(row).await?))
 }
 
-/// Withdraws a notice. Devices that have shown it keep showing it.
+/// Withdraws a notice. Devices that have already received it keep showing it.
 #[utoipa::path(
     delete, path = "/notices/{id}", operation_id = "withdrawNotice",
     params(("id" = u64, Path, description = "the number")),
-    responses((status = 200, description = "Nobody else gets the notice."))
+    responses((status = 200, description = "The notice is no longer delivered."))
 )]
 async fn withdraw_notice(State(admin): State<Administration>, Path(id): Path<u64>) -> Reply<()> {
     match admin.store.withdraw_notice(id).await.map_err(ControlFailure::failed)? {
@@ -176,10 +175,10 @@ async fn withdraw_notice(State(admin): State<Administration>, Path(id): Path<u64
     }
 }
 
-/// Lists what people have reported, newest first.
+/// Lists users' reports, newest first.
 #[utoipa::path(
     get, path = "/reports", operation_id = "listReports",
-    params(("closed" = Option<bool>, Query, description = "whether to list closed ones, too")),
+    params(("closed" = Option<bool>, Query, description = "whether to include closed reports")),
     responses((status = 200, description = "The reports.", body = Vec<ReportSummary>))
 )]
 async fn list_reports(
@@ -221,6 +220,6 @@ async fn close_report(State(admin): State<Administration>, Path(id): Path<u64>) 
 }
 
 fn no_report(id: u64) -> ControlFailure {
-    let why = format!("there is no report {id}; `posthouse-relay reports list --closed` lists all");
+    let why = format!("there is no report {id}; `posthouse-relay reports list --closed` lists them");
     ControlFailure::unknown(why)
 }

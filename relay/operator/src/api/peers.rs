@@ -51,7 +51,7 @@ pub(super) fn other(admin: &Administration, domain: &str) -> Result<Domain, Cont
         .parse()
         .map_err(|error| ControlFailure::refused(format!("`{domain}` is not a domain: {error}")))?;
     if domain == *admin.store.domain() {
-        return Err(ControlFailure::refused(format!("{domain} is this relay itself; name another one")));
+        return Err(ControlFailure::refused(format!("{domain} is this relay itself; specify another relay")));
     }
     Ok(domain)
 }
@@ -72,11 +72,11 @@ async fn show(State(admin): State<Administration>, Path(domain): Path<String>) -
 
 /// Returns the error text for an unknown relay.
 fn unknown_peer(domain: &Domain) -> String {
-    format!("nothing is known of {domain}; `posthouse-relay peers doctor {domain}` looks for it")
+    format!("nothing is known about {domain}; `posthouse-relay peers doctor {domain}` tries to find it")
 }
 
 /// Allows or denies another relay.
-#[utoipa::path(put, path = "/peers/{domain}/rule", operation_id = "setPeerRule", request_body = NewRule, params(("domain" = String, Path, description = "the domain of the other relay")), responses((status = 200, description = "The rule holds.", body = RuleChange)))]
+#[utoipa::path(put, path = "/peers/{domain}/rule", operation_id = "setPeerRule", request_body = NewRule, params(("domain" = String, Path, description = "the domain of the other relay")), responses((status = 200, description = "The rule is in effect.", body = RuleChange)))]
 async fn rule(
     State(admin): State<Administration>,
     Path(domain): Path<String>,
@@ -91,14 +91,14 @@ async fn rule(
 }
 
 /// Removes the rule for another relay.
-#[utoipa::path(delete, path = "/peers/{domain}/rule", operation_id = "removePeerRule", params(("domain" = String, Path, description = "the domain of the other relay")), responses((status = 200, description = "The policy of the configuration applies again.", body = RuleChange)))]
+#[utoipa::path(delete, path = "/peers/{domain}/rule", operation_id = "removePeerRule", params(("domain" = String, Path, description = "the domain of the other relay")), responses((status = 200, description = "The configured policy applies again.", body = RuleChange)))]
 async fn forget(State(admin): State<Administration>, Path(domain): Path<String>) -> Reply<RuleChange> {
     let domain = other(&admin, &domain)?;
     admin.rules.forget(&domain).await.map_err(ControlFailure::failed)?;
     admin.peer_reports().changed(&domain).await.map(Json).map_err(ControlFailure::failed)
 }
 
-/// Trusts the manifest that another relay shows now.
+/// Trusts the manifest that another relay currently publishes.
 #[utoipa::path(post, path = "/peers/{domain}/pin", operation_id = "pinPeer", params(("domain" = String, Path, description = "the domain of the other relay")), responses((status = 200, description = "The manifest is trusted.", body = PeerDetail)))]
 async fn repin(State(relay): State<ControlState>, Path(domain): Path<String>) -> Reply<PeerDetail> {
     let domain = other(&relay.administration, &domain)?;
@@ -112,8 +112,8 @@ async fn repin(State(relay): State<ControlState>, Path(domain): Path<String>) ->
     found.map(Json).ok_or_else(|| ControlFailure::unknown(unknown_peer(&domain)))
 }
 
-/// Ends the punishment of another relay.
-#[utoipa::path(post, path = "/peers/{domain}/pardon", operation_id = "pardonPeer", params(("domain" = String, Path, description = "the domain of the other relay")), responses((status = 200, description = "It may connect again.", body = PardonResult)))]
+/// Lifts the penalties on another relay.
+#[utoipa::path(post, path = "/peers/{domain}/pardon", operation_id = "pardonPeer", params(("domain" = String, Path, description = "the domain of the other relay")), responses((status = 200, description = "The relay may connect again.", body = PardonResult)))]
 async fn pardon(State(relay): State<ControlState>, Path(domain): Path<String>) -> Reply<PardonResult> {
     let domain = other(&relay.administration, &domain)?;
     let federation = relay

@@ -19,55 +19,56 @@ use super::reply::{ControlFailure, Logged, Reply, logged};
 /// Number of people who are written at the same time. Such writes share a transaction, and messages pass between two of them.
 pub(super) const WRITTEN_AT_ONCE: usize = 200;
 
-/// A person of the organisation.
+/// A person in the organisation.
 #[derive(Clone, Serialize, Deserialize, ToSchema)]
 pub struct PersonSummary {
-    /// Their id, which stays when they get a new account.
+    /// The person's id, which stays the same when they get a new account.
     pub id: String,
-    /// Their alias.
+    /// The person's address.
     pub alias: String,
     /// The id of their account, once they have registered.
     pub account: Option<String>,
-    /// The name that the organisation gives them; empty for none.
+    /// The person's full name in the organisation, or empty.
     pub full_name: String,
-    /// Their name at the provider, or the address to which their code is sent.
+    /// The person's user name at the identity provider, or the e-mail address or phone number to which their code is sent.
     pub sign_in: Option<String>,
-    /// The names of their teams.
+    /// The names of the person's teams.
     pub teams: Vec<String>,
-    /// Whether the directory shows them. It never shows guests.
+    /// Whether the directory lists the person. Guests are never listed.
     pub listed: bool,
-    /// For a guest, the end of their stay, milliseconds since 1970.
+    /// For a guest, the end of guest access, in milliseconds since 1970.
     pub guest_until: Option<u64>,
-    /// Time since which they are not active, milliseconds since 1970.
+    /// Time at which the person was deactivated, in milliseconds since 1970.
     pub deactivated: Option<u64>,
-    /// Whether that deactivation waits for the operator.
+    /// Whether the deactivation is on hold until the operator confirms it.
     pub held: bool,
     /// Whether SCIM manages them.
     pub scim: bool,
-    /// Their personal invitation, if this request has made one.
+    /// The personal invitation, if this request created one.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub link: Option<String>,
 }
 
-/// The request to add or to change a person. What is absent stays as it is.
+/// The request to add or change a person. Absent fields are left unchanged.
 #[derive(Debug, Default, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct PersonChange {
-    /// The part of their alias before the `@`. A new person without it gets one from their full name.
+    /// The part of the person's address before the `@`. If absent for a new person, it is derived from the full name.
     pub name: Option<String>,
-    /// The name that the organisation gives them.
+    /// The person's full name in the organisation.
     pub full_name: Option<String>,
-    /// Their name at the provider, or the address to which their code is sent; empty for none.
+    /// The person's user name at the identity provider, or the e-mail address or phone number to which their code is sent.
+    /// Empty for none.
     pub sign_in: Option<String>,
     /// The names of all their teams. Missing teams are created.
     pub teams: Option<Vec<String>>,
-    /// Whether the directory shows them.
+    /// Whether the directory lists the person.
     pub listed: Option<bool>,
-    /// Days from now for which they stay as a guest. With 0 they are no guest.
+    /// Days of guest access, counted from now. 0 means that the person is not a guest.
     pub guest_days: Option<u32>,
 }
 
-/// The decision about all deactivations that are held.
+/// The decision about all deactivations that are on hold.
 #[derive(Debug, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct HeldDecision {
@@ -104,7 +105,7 @@ impl Administration {
         }
         found.ok_or_else(|| {
             ControlFailure::unknown(format!(
-                "this relay has no person {which}; `posthouse-relay people list` lists all"
+                "this relay has no person {which}; `posthouse-relay people list` lists them"
             ))
         })
     }
@@ -116,7 +117,8 @@ impl Administration {
     }
 
     async fn person_with_id(&self, id: &str) -> Result<Person, ControlFailure> {
-        let unknown = || ControlFailure::unknown("no person has this id; the list of people has the ids");
+        let unknown =
+            || ControlFailure::unknown("no person has this id; see the list of people for valid ids");
         self.store.person(PersonKey::Id(id)).await?.ok_or_else(unknown)
     }
 
@@ -218,15 +220,15 @@ pub(super) fn activate(person: &mut Person) {
     (person.deactivated, person.held, person.removed) = (None, false, None);
 }
 
-/// Lists the people, sorted by alias.
+/// Lists the people, sorted by address.
 #[utoipa::path(
     get, path = "/people", operation_id = "listPeople",
     params(
-        ("search" = Option<String>, Query, description = "only people with this text in a name or their sign-in"),
-        ("after" = Option<String>, Query, description = "only people whose name before the @ comes after this one"),
+        ("search" = Option<String>, Query, description = "only people whose name or sign-in contains this text"),
+        ("after" = Option<String>, Query, description = "only people whose name before the @ sorts after this name"),
         ("limit" = Option<u32>, Query, description = "the maximum number of people"),
-        ("team" = Option<String>, Query, description = "only people of the team with this id"),
-        ("held" = Option<bool>, Query, description = "only people whose deactivation is held"),
+        ("team" = Option<String>, Query, description = "only members of the team with this id"),
+        ("held" = Option<bool>, Query, description = "only people whose deactivation is on hold"),
     ),
     responses((status = 200, description = "The people, with and without an account.", body = Vec<PersonSummary>))
 )]
@@ -240,10 +242,10 @@ async fn list(
     admin.all_described(people).await.map(Json)
 }
 
-/// Reserves a name for a person, and makes their invitation.
+/// Reserves a name for a person, and creates their invitation.
 #[utoipa::path(
     post, path = "/people", operation_id = "addPerson", request_body = PersonChange,
-    responses((status = 200, description = "The person with their link.", body = PersonSummary))
+    responses((status = 200, description = "The person, with their invitation link.", body = PersonSummary))
 )]
 async fn add(State(admin): State<Administration>, Json(new): Json<PersonChange>) -> Logged<PersonSummary> {
     let teams = fields::team_names(new.teams.as_deref().unwrap_or_default())?;
@@ -260,7 +262,7 @@ async fn add(State(admin): State<Administration>, Json(new): Json<PersonChange>)
 /// Shows a person.
 #[utoipa::path(
     get, path = "/people/{id}", operation_id = "showPerson",
-    params(("id" = String, Path, description = "the id, the name or the alias")),
+    params(("id" = String, Path, description = "the person's id, name or address")),
     responses((status = 200, description = "The person.", body = PersonSummary))
 )]
 async fn show(State(admin): State<Administration>, Path(id): Path<String>) -> Reply<PersonSummary> {
@@ -268,7 +270,7 @@ async fn show(State(admin): State<Administration>, Path(id): Path<String>) -> Re
     admin.described(person).await.map(Json)
 }
 
-/// Changes a person. Their alias can change only while they have no account.
+/// Changes a person. The address can be changed only while the person has no account.
 #[utoipa::path(
     patch, path = "/people/{id}", operation_id = "changePerson", request_body = PersonChange,
     params(("id" = String, Path, description = "the id")),
@@ -288,7 +290,7 @@ async fn change(
     Ok(logged(change.detail(), admin.described(person).await?))
 }
 
-/// Removes a person who has no account. Their name is free, and their invitation ends.
+/// Removes a person who has no account. This frees their name and cancels their invitation.
 #[utoipa::path(
     delete, path = "/people/{id}", operation_id = "removePerson",
     params(("id" = String, Path, description = "the id")),
@@ -304,31 +306,35 @@ async fn remove(State(admin): State<Administration>, Path(id): Path<String>) -> 
     Ok(Json(admin.with_teams(person, Vec::new())))
 }
 
-/// Makes a new invitation for a person who has no account. Their earlier one ends.
+/// Creates a new invitation for a person who has no account, and cancels their previous invitation.
 #[utoipa::path(
     post, path = "/people/{id}/invite", operation_id = "invitePerson",
     params(("id" = String, Path, description = "the id")),
-    responses((status = 200, description = "The person with their link.", body = PersonSummary))
+    responses((status = 200, description = "The person, with their invitation link.", body = PersonSummary))
 )]
 async fn invite(State(admin): State<Administration>, Path(id): Path<String>) -> Reply<PersonSummary> {
     let person = admin.person_with_id(&id).await?;
     let name = &person.name;
     if person.account.is_some() {
         return Err(ControlFailure::refused(format!(
-            "{name} has an account; if its devices and its 24 words are lost, run `posthouse-relay accounts release {name}`"
+            "{name} has an account; if its devices and recovery phrase are lost, run `posthouse-relay \
+             accounts release {name}`"
         )));
     }
     if person.deactivated.is_some() {
-        let why = format!("{name} is deactivated; activate them at your provider, or give a guest more days");
+        let why = format!(
+            "{name} is deactivated; activate them at your identity provider, or extend their access if \
+             they are a guest"
+        );
         return Err(ControlFailure::refused(why));
     }
     admin.invited(person).await.map(|(_, person)| person)
 }
 
-/// Confirms or discards the deactivations that are held because a provider has sent too many.
+/// Confirms or discards the deactivations that are on hold because the identity provider sent too many.
 #[utoipa::path(
     post, path = "/deactivations", operation_id = "decideDeactivations", request_body = HeldDecision,
-    responses((status = 200, description = "The people whom this concerns.", body = Vec<PersonSummary>))
+    responses((status = 200, description = "The affected people.", body = Vec<PersonSummary>))
 )]
 async fn decide(
     State(admin): State<Administration>,

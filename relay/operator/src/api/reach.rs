@@ -20,7 +20,7 @@ pub struct TestedAddress {
     pub announced: bool,
     /// Whether the other relay could connect.
     pub reachable: bool,
-    /// Time of the attempt, milliseconds since 1970.
+    /// Time of the attempt, in milliseconds since 1970.
     pub at: u64,
 }
 
@@ -29,9 +29,9 @@ pub struct TestedAddress {
 pub struct CircuitRelay {
     /// The domain of that relay.
     pub relay: String,
-    /// Time since which the circuit is available, milliseconds since 1970. `None` if it is not.
+    /// Time since which the circuit has been available, in milliseconds since 1970. `None` if it is unavailable.
     pub since: Option<u64>,
-    /// The reason if it is not available.
+    /// Why the circuit is unavailable.
     pub trouble: Option<String>,
 }
 
@@ -71,7 +71,7 @@ pub(super) fn routes() -> OpenApiRouter<ControlState> {
     OpenApiRouter::default().routes(routes!(reach))
 }
 
-/// Tells how other relays can reach this one.
+/// Shows how other relays can reach this one.
 #[utoipa::path(get, path = "/reach", operation_id = "reach", responses((status = 200, description = "The addresses that were tried.", body = ReachReport)))]
 async fn reach(State(relay): State<ControlState>) -> Json<ReachReport> {
     let known = relay.app.network.federation().map(|f| f.reachability()).unwrap_or_default();

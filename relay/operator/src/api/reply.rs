@@ -27,7 +27,7 @@ pub(super) fn logged<T>(detail: String, answer: T) -> (Extension<LogDetail>, Jso
     (Extension(LogDetail(detail)), Json(answer))
 }
 
-/// The reason why a request failed, with what to do. The operator gets all details.
+/// Why a request failed, and what to do. The operator gets all details.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, thiserror::Error)]
 #[error("{error}")]
 pub struct ControlFailure {
@@ -68,8 +68,8 @@ impl From<PersonConflict> for ControlFailure {
     fn from(conflict: PersonConflict) -> Self {
         let fix = match conflict {
             PersonConflict::Unknown => return Self::unknown(conflict),
-            PersonConflict::Name(_) => "choose another one, or release it if its account is deleted",
-            PersonConflict::SignIn(_) => "change it there first",
+            PersonConflict::Name(_) => "choose another name, or release this name if its account is deleted",
+            PersonConflict::SignIn(_) => "change that person's sign-in first",
             PersonConflict::Registered => "change the full name instead",
         };
         Self::refused(format!("{conflict}; {fix}"))

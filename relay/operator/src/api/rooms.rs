@@ -20,7 +20,7 @@ async fn list(State(admin): State<Administration>) -> Reply<Vec<RoomSummary>> {
     rooms::list_rooms(&admin.store).await.map(Json).map_err(ControlFailure::failed)
 }
 
-/// Closes a room: the users of this relay neither send nor get messages in it.
+/// Closes a room, so that this relay's users can neither send nor receive messages in it.
 #[utoipa::path(
     put, path = "/rooms/{id}/closure", operation_id = "closeRoom",
     params(("id" = String, Path, description = "the room id")),
@@ -30,7 +30,7 @@ async fn close(State(admin): State<Administration>, Path(id): Path<String>) -> R
     set_closed(&admin, &id, true).await
 }
 
-/// Opens a closed room again.
+/// Reopens a closed room.
 #[utoipa::path(
     delete, path = "/rooms/{id}/closure", operation_id = "openRoom",
     params(("id" = String, Path, description = "the room id")),
@@ -42,7 +42,7 @@ async fn open(State(admin): State<Administration>, Path(id): Path<String>) -> Re
 
 async fn set_closed(admin: &Administration, id: &str, closed: bool) -> Reply<()> {
     let unknown =
-        || ControlFailure::unknown(format!("there is no room {id}; `posthouse-relay rooms list` lists all"));
+        || ControlFailure::unknown(format!("there is no room {id}; `posthouse-relay rooms list` lists them"));
     let room = id.parse().map_err(|_| unknown())?;
     admin.store.room(room).await?.ok_or_else(unknown)?;
     admin.store.close_room(room, closed).await?;

@@ -11,7 +11,7 @@ use super::administration::Administration;
 use super::reply::{ControlFailure, Reply};
 use crate::backup::last_backup;
 
-/// Numbers about the relay.
+/// Statistics about the relay.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct Statistics {
     /// The relay's domain.
@@ -30,21 +30,21 @@ pub struct Statistics {
     pub active_month: u64,
     /// Active devices.
     pub devices: u64,
-    /// Devices that are connected now. `None` if the relay does not run.
+    /// Devices that are connected now. `None` if the relay is not running.
     pub connected: Option<u64>,
-    /// Rooms in which users of this relay are.
+    /// Rooms with members on this relay.
     pub rooms: u64,
-    /// Items that wait for devices.
+    /// Items queued for devices.
     pub waiting: u64,
-    /// Bytes of the files of this relay's accounts.
+    /// Size of the files of this relay's accounts, in bytes.
     pub files_bytes: u64,
-    /// Bytes of parts of other relays' files.
+    /// Size of the cached chunks of other relays' files, in bytes.
     pub cached_bytes: u64,
-    /// Bytes that an account may keep, unless it has a limit of its own.
+    /// The default file quota of an account, in bytes.
     pub files_quota: u64,
-    /// Bytes that are free on the disk of the data folder.
+    /// Free space on the data folder's disk, in bytes.
     pub free_bytes: Option<u64>,
-    /// Time of the last backup by `backup create`, milliseconds since 1970.
+    /// Time of the last backup by `backup create`, in milliseconds since 1970.
     pub last_backup: Option<u64>,
     /// Whether the directory is switched on.
     #[serde(default)]
@@ -55,10 +55,10 @@ pub(super) fn routes() -> OpenApiRouter<Administration> {
     OpenApiRouter::default().routes(routes!(statistics))
 }
 
-/// Returns numbers about the relay.
+/// Returns statistics about the relay.
 #[utoipa::path(
     get, path = "/statistics", operation_id = "statistics",
-    responses((status = 200, description = "The numbers.", body = Statistics))
+    responses((status = 200, description = "The statistics.", body = Statistics))
 )]
 async fn statistics(State(admin): State<Administration>) -> Reply<Statistics> {
     let count = admin.store.count_all((admin.clock)()).await.map_err(ControlFailure::failed)?;

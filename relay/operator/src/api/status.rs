@@ -22,14 +22,14 @@ pub struct Status {
     pub http: String,
     /// The multiaddresses at which it listens for other relays.
     pub peers: Vec<String>,
-    /// Time at which it started, milliseconds since 1970.
+    /// Time at which it started, in milliseconds since 1970.
     pub started: u64,
-    /// Its current time, milliseconds since 1970.
+    /// Its current time, in milliseconds since 1970.
     pub now: u64,
     /// Whether its policy allows no other relay.
     #[serde(default)]
     pub isolated: bool,
-    /// Conditions that concern all other relays.
+    /// Problems that affect connections to all other relays.
     #[serde(default)]
     pub obstacles: Vec<Obstacle>,
 }
@@ -38,8 +38,8 @@ pub(super) fn routes() -> OpenApiRouter<ControlState> {
     OpenApiRouter::default().routes(routes!(status))
 }
 
-/// Returns what runs, and since when.
-#[utoipa::path(get, path = "/status", operation_id = "status", responses((status = 200, description = "The relay runs.", body = Status)))]
+/// Returns the running relay's version, addresses and start time.
+#[utoipa::path(get, path = "/status", operation_id = "status", responses((status = 200, description = "The relay is running.", body = Status)))]
 async fn status(State(relay): State<ControlState>) -> Json<Status> {
     let Millis(now) = (relay.app.clock)();
     let federation = relay.app.network.federation();

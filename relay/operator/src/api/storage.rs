@@ -12,8 +12,9 @@ pub(super) fn routes() -> OpenApiRouter<ControlState> {
     OpenApiRouter::default().routes(routes!(adopt))
 }
 
-/// Makes this store the owner of the place for files. From its next cleaning on, it deletes the parts that it does not know.
-#[utoipa::path(post, path = "/storage/adopt", operation_id = "adoptStorage", responses((status = 200, description = "The place belongs to this store.")))]
+/// Makes this store the owner of the file storage. From the next clean-up on, the relay deletes chunks that the store does not
+/// list.
+#[utoipa::path(post, path = "/storage/adopt", operation_id = "adoptStorage", responses((status = 200, description = "The file storage belongs to this store.")))]
 async fn adopt(State(relay): State<ControlState>) -> Reply<()> {
     relay.app.blobs.adopt_place().await.map_err(ControlFailure::failed)?;
     tracing::info!("the place for files was adopted by the operator");

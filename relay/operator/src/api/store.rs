@@ -12,7 +12,7 @@ pub(super) fn routes() -> OpenApiRouter<ControlState> {
     OpenApiRouter::default().routes(routes!(settle))
 }
 
-/// Writes everything that was accepted to the database, before a backup.
+/// Flushes all accepted data to the database, in preparation for a backup.
 #[utoipa::path(post, path = "/store/settle", operation_id = "settleStore", responses((status = 200, description = "Everything is in the database.")))]
 async fn settle(State(relay): State<ControlState>) -> Reply<()> {
     relay.app.store.settle().await.map(Json).map_err(ControlFailure::failed)

@@ -71,7 +71,7 @@ pub(crate) fn running(relay: ControlState, more: OpenApiRouter<Administration>) 
         .merge(bind(live_routes(), relay))
         .fallback(|| async {
             ControlFailure::unknown(
-                "the running relay does not know this command; it may have an older version",
+                "the running relay does not know this command; it may be an older version",
             )
         })
         .layer(from_fn_with_state(admin, audit::record))
@@ -83,7 +83,7 @@ pub(crate) fn running(relay: ControlState, more: OpenApiRouter<Administration>) 
 pub(crate) fn stopped(admin: Administration) -> Router {
     bind(stored_routes().merge(local_routes()), admin.clone())
         .fallback(|| async {
-            ControlFailure::refused("the relay does not run; start it with `posthouse-relay serve`")
+            ControlFailure::refused("the relay is not running; start it with `posthouse-relay serve`")
         })
         .layer(from_fn_with_state(admin, audit::record))
 }

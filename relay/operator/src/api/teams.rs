@@ -18,11 +18,11 @@ const MAX_LOGGED: usize = 10;
 /// A team.
 #[derive(Debug, Serialize, Deserialize, ToSchema)]
 pub struct TeamSummary {
-    /// Its id, which stays when it is renamed.
+    /// The team's id, which stays the same when the team is renamed.
     pub id: String,
     /// Its name.
     pub name: String,
-    /// Number of its people, with and without an account.
+    /// Number of members, with or without an account.
     pub size: u64,
     /// Whether SCIM manages it.
     pub scim: bool,
@@ -32,11 +32,11 @@ pub struct TeamSummary {
 #[derive(Debug, Default, Serialize, Deserialize, ToSchema)]
 #[serde(default, deny_unknown_fields)]
 pub struct TeamChange {
-    /// Its name. A new team needs one.
+    /// The team's name. Required for a new team.
     pub name: Option<String>,
-    /// People who join it: names, aliases or ids.
+    /// People to add: names, addresses or ids.
     pub add: Vec<String>,
-    /// People who leave it.
+    /// People to remove.
     pub remove: Vec<String>,
 }
 
@@ -50,7 +50,7 @@ pub(super) fn routes() -> OpenApiRouter<Administration> {
     OpenApiRouter::default().routes(routes!(list, create)).routes(routes!(change, delete))
 }
 
-/// Lists the teams, sorted by name. `everybody` always exists, and is not among them.
+/// Lists the teams, sorted by name. The built-in team `everybody` is not included.
 #[utoipa::path(
     get, path = "/teams", operation_id = "listTeams",
     responses((status = 200, description = "The teams.", body = Vec<TeamSummary>))
@@ -68,7 +68,7 @@ async fn create(State(admin): State<Administration>, Json(new): Json<TeamChange>
     apply(&admin, Team::new(""), new).await
 }
 
-/// Renames a team, or adds and removes people. If one of them is unknown, nothing changes.
+/// Renames a team, or adds and removes people. If any of the people is unknown, nothing changes.
 #[utoipa::path(
     patch, path = "/teams/{id}", operation_id = "changeTeam", request_body = TeamChange,
     params(("id" = String, Path, description = "the id")),
@@ -95,7 +95,7 @@ async fn delete(State(admin): State<Administration>, Path(id): Path<String>) -> 
 }
 
 async fn find(admin: &Administration, id: &str) -> Result<Team, ControlFailure> {
-    let unknown = || ControlFailure::unknown("no team has this id; the list of teams has the ids");
+    let unknown = || ControlFailure::unknown("no team has this id; see the list of teams for valid ids");
     let id = id.parse().map_err(|_| unknown())?;
     admin.store.teams(TeamKey::Id(id)).await?.pop().ok_or_else(unknown)
 }
@@ -106,7 +106,7 @@ async fn apply(admin: &Administration, team: Team, change: TeamChange) -> Logged
     let detail = format!("team {name}{}{}", for_log("added", &add), for_log("removed", &remove));
     let changes = vec![Membership::Add(add), Membership::Remove(remove)];
     if !admin.store.put_team(Team { name: name.clone(), ..team }, changes).await? {
-        return Err(ControlFailure::refused(format!("there is a team {name} already; choose another name")));
+        return Err(ControlFailure::refused(format!("the team {name} already exists; choose another name")));
     }
     Ok(logged(detail, find(admin, &id).await?.into()))
 }

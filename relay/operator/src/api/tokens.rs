@@ -22,18 +22,18 @@ const MAX_NAME: usize = 64;
 /// A day, milliseconds.
 const DAY_MS: u64 = 24 * 60 * 60 * 1000;
 /// The warning for a token for SCIM at a relay whose people choose their names.
-const UNCONNECTED: &str = "sign_in.name_claim is not set, so people can register accounts that the provider cannot \
-    suspend; set it, or admit people only by the links of `posthouse-relay people invite`";
+const UNCONNECTED: &str = "sign_in.name_claim is not set, so people can register accounts that the identity provider cannot \
+     suspend; set it, or admit people only through links from `posthouse-relay people invite`";
 
 /// What a token permits.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema, clap::ValueEnum)]
 #[serde(rename_all = "kebab-case")]
 pub enum Scope {
-    /// Seeing everything.
+    /// Read everything.
     Read,
-    /// Changing it, too.
+    /// Read and change everything.
     Write,
-    /// Only SCIM, by which a provider manages people and teams.
+    /// Use only SCIM, through which an identity provider manages people and teams.
     Scim,
 }
 
@@ -48,15 +48,15 @@ impl Scope {
     }
 }
 
-/// The request to make a token.
+/// The request to create a token.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct NewTokenRequest {
-    /// A name for the log of administration: who or what uses the token.
+    /// A name for the audit log that says who or what uses the token.
     pub name: String,
     /// What it permits.
     pub scope: Scope,
-    /// Number of days until it expires. Without it, it is valid until it is withdrawn.
+    /// Number of days until the token expires. If omitted, the token is valid until it is withdrawn.
     pub expires_days: Option<u32>,
 }
 
@@ -65,24 +65,24 @@ pub struct NewTokenRequest {
 pub struct NewToken {
     /// The token itself.
     pub token: String,
-    /// The token in the list.
+    /// The token as it appears in the list.
     #[serde(flatten)]
     pub summary: TokenSummary,
-    /// What to know before it is used.
+    /// A warning to read before using the token.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub warning: Option<String>,
 }
 
-/// A token for administration.
+/// An administration token.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct TokenSummary {
     /// Its name.
     pub name: String,
     /// What it permits.
     pub scope: Scope,
-    /// Time at which it was made, milliseconds since 1970.
+    /// Time of creation, in milliseconds since 1970.
     pub created: u64,
-    /// Time at which it expires, milliseconds since 1970.
+    /// Time at which it expires, in milliseconds since 1970.
     pub expires: Option<u64>,
 }
 
@@ -108,14 +108,14 @@ pub(super) fn routes() -> OpenApiRouter<Administration> {
 /// Lists the tokens.
 #[utoipa::path(
     get, path = "/tokens", operation_id = "listTokens",
-    responses((status = 200, description = "The tokens, also expired ones.", body = Vec<TokenSummary>))
+    responses((status = 200, description = "The tokens, including expired ones.", body = Vec<TokenSummary>))
 )]
 async fn list(State(admin): State<Administration>) -> Reply<Vec<TokenSummary>> {
     let tokens = admin.store.admin_tokens().await.map_err(ControlFailure::failed)?;
     Ok(Json(tokens.into_iter().map(Into::into).collect()))
 }
 
-/// Makes a token.
+/// Creates a token.
 #[utoipa::path(
     post, path = "/tokens", operation_id = "createToken", request_body = NewTokenRequest,
     responses((status = 200, description = "The token.", body = NewToken))
@@ -127,8 +127,7 @@ async fn create(
     let name = request.name.trim().to_owned();
     let is_plain = |c: char| c.is_alphanumeric() || ['-', '_', '.', '@'].contains(&c);
     if name.is_empty() || name == "local" || name.chars().count() > MAX_NAME || !name.chars().all(is_plain) {
-        let why =
-            format!("`{name}` cannot be the name of a token: use letters, digits, `-`, `_`, `.` and `@`");
+        let why = format!("`{name}` is not a valid token name: use letters, digits, `-`, `_`, `.` and `@`");
         return Err(ControlFailure::refused(why));
     }
     let now = (admin.clock)();
@@ -146,7 +145,7 @@ async fn create(
     let added = admin.store.add_admin_token(sha256(token.as_bytes()), new).await;
     if !added.map_err(ControlFailure::failed)? {
         let why =
-            format!("there is a token {} already: withdraw it first, or choose another name", summary.name);
+            format!("the token {} already exists: withdraw it first, or choose another name", summary.name);
         return Err(ControlFailure::refused(why));
     }
     let has_name_claim = admin.sign_in.as_ref().is_some_and(|settings| settings.name_claim.is_some());
@@ -155,17 +154,17 @@ async fn create(
     Ok(logged(format!("token {}, scope {scope}", summary.name), NewToken { token, summary, warning }))
 }
 
-/// Withdraws a token. It is refused from now on.
+/// Withdraws a token. It stops working immediately.
 #[utoipa::path(
     delete, path = "/tokens/{name}", operation_id = "withdrawToken",
     params(("name" = String, Path, description = "the name")),
-    responses((status = 200, description = "The token is not valid any more."))
+    responses((status = 200, description = "The token is no longer valid."))
 )]
 async fn withdraw(State(admin): State<Administration>, Path(name): Path<String>) -> Reply<()> {
     match admin.store.withdraw_admin_token(&name).await {
         Ok(true) => Ok(Json(())),
         Ok(false) => {
-            let why = format!("there is no token {name}; `posthouse-relay tokens list` lists all");
+            let why = format!("there is no token {name}; `posthouse-relay tokens list` lists them");
             Err(ControlFailure::unknown(why))
         }
         Err(error) => Err(ControlFailure::failed(error)),

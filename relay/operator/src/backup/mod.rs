@@ -29,19 +29,19 @@ pub use self::verify::{Verified, verify};
 #[derive(Debug, thiserror::Error)]
 pub enum BackupError {
     /// The folder for the backup exists.
-    #[error("{} exists, and nothing is overwritten: name another folder", .0.display())]
+    #[error("{} already exists and will not be overwritten: choose another folder", .0.display())]
     Exists(std::path::PathBuf),
     /// Another command makes a backup of this name.
-    #[error("another command makes the backup {} now: wait for it, or name another folder", .0.display())]
+    #[error("another command is creating the backup {}: wait for it to finish, or choose another folder", .0.display())]
     InProgress(std::path::PathBuf),
     /// The folder is no backup.
-    #[error("{} is no backup of a relay: name a folder that `backup create` has made", .0.display())]
+    #[error("{} is not a relay backup: specify a folder that `backup create` made", .0.display())]
     NoBackup(std::path::PathBuf),
     /// The backup is damaged.
     #[error("the backup is damaged: {0}; use an earlier one")]
     Damaged(String),
     /// The backup belongs to another relay.
-    #[error("this is a backup of {found}, not of {wanted}: name the right one, or set `domain`")]
+    #[error("this is a backup of {found}, not of {wanted}: specify the correct backup, or set `domain`")]
     OtherDomain {
         /// Domain of the backup.
         found: String,
@@ -49,7 +49,9 @@ pub enum BackupError {
         wanted: String,
     },
     /// The data folder belongs to another relay.
-    #[error("the data folder belongs to {found}, not to {wanted}: correct `domain`, or name another folder")]
+    #[error(
+        "the data folder belongs to {found}, not to {wanted}: correct `domain`, or choose another folder"
+    )]
     OtherData {
         /// Domain of the data folder.
         found: String,
@@ -58,26 +60,30 @@ pub enum BackupError {
     },
     /// There is newer data.
     #[error(
-        "{} has the data of a relay: a backup would take it back to an earlier time, and messages would be lost. If the data cannot \
-         be used any more, repeat this with --replace, which keeps the old files beside the new ones",
+        "{} already contains relay data: restoring a backup would roll it back, and messages would be \
+         lost. If the existing data is unusable, repeat the command with --replace, which keeps the old \
+         files next to the new ones",
         .0.display()
     )]
     HasData(std::path::PathBuf),
     /// The data folder has keys that do not continue those of the backup.
     #[error(
-        "{} has keys or manifests that do not belong to this backup, for example those of a new installation. Repeat \
-         this with --replace, which keeps the old files beside the new ones",
+        "{} has keys or manifests that do not belong to this backup, for example from a new installation. \
+         Repeat the command with --replace, which keeps the old files next to the new ones",
         .0.display()
     )]
     OtherKeys(std::path::PathBuf),
     /// The relay has no keys or no manifest.
-    #[error("the relay has no keys or no manifest: start it, or run `posthouse-relay check` if it runs")]
+    #[error(
+        "the relay has no keys or no manifest: start it, or run `posthouse-relay check` if it is already \
+         running"
+    )]
     NoIdentity,
     /// There is no space for the copy of the store.
     #[error("the disk for {} is full: enlarge it, or keep fewer backups", .0.display())]
     Full(std::path::PathBuf),
     /// The folder for daily backups cannot be used.
-    #[error("{}: {error}; name a folder that is writable for the user of the relay", .path.display())]
+    #[error("{}: {error}; choose a folder that the relay's system user can write to", .path.display())]
     NotWritable {
         /// The folder.
         path: std::path::PathBuf,

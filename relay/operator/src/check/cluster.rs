@@ -26,7 +26,7 @@ pub(super) async fn check(
             Ok(health) => health,
             Err(error) => {
                 let text = error.to_string();
-                let (what, fix) = text.rsplit_once(": ").unwrap_or((&text, "see the log of PostgreSQL"));
+                let (what, fix) = text.rsplit_once(": ").unwrap_or((&text, "see the PostgreSQL log"));
                 problems.push(Problem::new("store.url", what, fix));
                 return lines;
             }
@@ -35,7 +35,7 @@ pub(super) async fn check(
     if !health.nodes.is_empty() && !health.nodes.iter().any(|node| node.is_owner) {
         notes.push(Problem::new(
             "cluster",
-            "no node is the owner now, so nothing is accepted",
+            "no node is currently the owner, so the relay accepts nothing",
             "see the logs of the nodes",
         ));
     }

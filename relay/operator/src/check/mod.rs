@@ -99,8 +99,9 @@ async fn challenge_port(settings: &Settings, port: u16, running: bool, notes: &m
     for name in acme.names.iter().filter(|name| !Domain::written(name).is_ok_and(|name| name.is_loopback())) {
         match probe::reach(name, port, own.as_ref()).await {
             Ok(addresses) => {
-                let addresses: Vec<String> = addresses.iter().map(|address| address.ip().to_string()).collect();
-                let found = if running { "accepts connections" } else { "leads here" };
+                let addresses: Vec<String> =
+                    addresses.iter().map(|address| address.ip().to_string()).collect();
+                let found = if running { "accepts connections" } else { "reaches this machine" };
                 lines.push(format!(
                     "\n  certificate   port {port} of {name} ({}) {found}, as seen from this machine",
                     addresses.join(", ")
@@ -108,8 +109,13 @@ async fn challenge_port(settings: &Settings, port: u16, running: bool, notes: &m
             }
             Err(why) => notes.push(Problem::new(
                 key,
-                format!("the certificate authority asks at port {port} of {name}, which does not lead here from this machine ({why})"),
-                format!("point the name's A and AAAA records at this machine, and let that port lead to {listen}"),
+                format!(
+                    "the certificate authority connects to port {port} of {name}, but from this machine \
+                     that port does not reach the relay ({why})"
+                ),
+                format!(
+                    "point the name's A and AAAA records at this machine, and forward that port to {listen}"
+                ),
             )),
         }
     }
@@ -122,25 +128,26 @@ fn doubts(settings: &Settings) -> Vec<Problem> {
     if http.trusted_proxies.trust_everybody() {
         doubts.push(Problem::new(
             "http.trusted_proxies",
-            "every address is trusted, so clients can choose the address that limits count them by",
-            "name the proxies alone",
+            "every address is trusted, so clients can forge their address to evade rate limits",
+            "list only your proxies",
         ));
     }
     if http.trusted_proxies.trust_private() {
         doubts.push(Problem::new(
             "http.trusted_proxies",
-            "every private address is trusted, so people in the same network can choose the address that limits count them by",
-            "name the proxies alone, or write [] where there is none",
+            "every private address is trusted, so clients in the same network can forge their address to \
+             evade rate limits",
+            "list only your proxies, or use [] if there is no proxy",
         ));
     }
     if settings.acme.as_ref().is_some_and(|acme| acme.http_listen.is_none()) && http.listen.port() != HTTPS {
         doubts.push(Problem::new(
             "http.listen",
             format!(
-                "the certificate authority asks at port {HTTPS}, and the relay listens at {}",
+                "the certificate authority connects to port {HTTPS}, but the relay listens at {}",
                 http.listen
             ),
-            format!("let port {HTTPS} lead there, or set acme.http_listen"),
+            format!("forward port {HTTPS} to that address, or set acme.http_listen"),
         ));
     }
     if settings.is_for_this_machine() || http.tls.is_some() {
@@ -151,17 +158,20 @@ fn doubts(settings: &Settings) -> Vec<Problem> {
         doubts.push(Problem::new(
             "http.trusted_proxies",
             format!(
-                "a proxy that connects to {} is not trusted, so all people share its limits",
+                "a proxy that connects to {} is not trusted, so all users share its rate limits",
                 http.listen
             ),
-            "add \"loopback\", and let the proxy set X-Forwarded-For",
+            "add \"loopback\", and configure the proxy to set X-Forwarded-For",
         ));
     }
     if settings.public_url.is_none() {
         doubts.push(Problem::new(
             "public_url",
-            format!("it is not set, so clients are told http://{}, which is this machine alone", http.listen),
-            "set it to the URL of the proxy that speaks TLS",
+            format!(
+                "it is not set, so clients are given http://{}, which works only on this machine",
+                http.listen
+            ),
+            "set it to the URL of the proxy that terminates TLS",
         ));
     }
     doubts
@@ -181,7 +191,7 @@ async fn old_backup(settings: &Settings, now: Millis) -> Option<Problem> {
     let made = last_backup_of(&settings.data, &upkeep(settings).await.unwrap_or_default())?;
     let age = now.0.saturating_sub(made.0);
     (age > MAX_BACKUP_AGE_MS).then(|| {
-        let what = format!("the last one is {} hours old", age / (60 * 60 * 1000));
+        let what = format!("the last backup is {} hours old", age / (60 * 60 * 1000));
         Problem::new("backup", what, "run `posthouse-relay backup create` every day")
     })
 }
@@ -190,8 +200,9 @@ fn clock(now: Millis, problems: &mut Vec<Problem>) {
     if !(EARLIEST..LATEST).contains(&now) {
         problems.push(Problem::new(
             "clock",
-            format!("this machine's clock says {} s since 1970, which cannot be", now.0 / 1000),
-            "set it, best by NTP: other relays refuse one whose clock is off by more than five minutes",
+            format!("this machine's clock says {} s since 1970, which cannot be right", now.0 / 1000),
+            "set the clock, preferably by NTP: other relays refuse a relay whose clock is off by more than \
+             five minutes",
         ));
     }
 }
@@ -209,7 +220,7 @@ fn tls(settings: &Settings, now: Millis, problems: &mut Vec<Problem>) -> Option<
         return None;
     }
     let about = |text: String| {
-        let (what, fix) = text.split_once("; ").unwrap_or((&text, "name other files"));
+        let (what, fix) = text.split_once("; ").unwrap_or((&text, "specify other files"));
         Problem::new("http.certificate", what, fix)
     };
     let judged = PemPair::read(files).and_then(|pair| pair.load()).map(|tls| tls.validity);
@@ -225,7 +236,7 @@ fn tls(settings: &Settings, now: Millis, problems: &mut Vec<Problem>) -> Option<
 /// Adds the problems of the file that maps domains to URLs.
 pub fn overrides(settings: &Settings, problems: &mut Vec<Problem>) {
     let Some(path) = &settings.peers.overrides else { return };
-    let form = "write lines such as \"b.example\" = \"https://10.0.0.7:6480\"";
+    let form = "use lines such as \"b.example\" = \"https://10.0.0.7:6480\"";
     let mut wrong = |what: String, fix: &str| {
         problems.push(Problem::new("peers.overrides", format!("{}: {what}", path.display()), fix));
     };
@@ -241,7 +252,7 @@ pub fn overrides(settings: &Settings, problems: &mut Vec<Problem>) {
     };
     let table = match text.parse::<toml::Table>() {
         Ok(table) => table,
-        Err(error) => return wrong(format!("is not TOML ({})", error.message()), form),
+        Err(error) => return wrong(format!("is not valid TOML ({})", error.message()), form),
     };
     for (domain, url) in &table {
         if Domain::written(domain).is_err() {
@@ -259,13 +270,13 @@ pub fn overrides(settings: &Settings, problems: &mut Vec<Problem>) {
 /// Examines the data folder, and returns whether a relay runs on it.
 async fn data(settings: &Settings, now: Millis, problems: &mut Vec<Problem>) -> bool {
     let mut wrong = |text: String| {
-        let (what, fix) = text.split_once("; ").unwrap_or((&text, "name another folder with `data`"));
+        let (what, fix) = text.split_once("; ").unwrap_or((&text, "choose another folder with `data`"));
         problems.push(Problem::new("data", what, fix));
     };
     if let Err(error) = written(&settings.data) {
         let fix = match error.kind() {
             ErrorKind::StorageFull => "free some space on that disk",
-            _ => "make it, and give it to the user that runs the relay",
+            _ => "create it, and make the relay's system user its owner",
         };
         wrong(format!("the folder {} cannot be written ({error}); {fix}", settings.data.display()));
         return false;
@@ -338,7 +349,7 @@ async fn media(settings: &Settings, problems: &mut Vec<Problem>) -> Vec<Problem>
         && let Err(error) = written(folder)
     {
         let what = format!("the folder {} cannot be written ({error})", folder.display());
-        problems.push(Problem::new("media.store", what, "give it to the user that runs the relay"));
+        problems.push(Problem::new("media.store", what, "make the relay's system user its owner"));
     }
     storage::check(settings, upkeep(settings)).await.unwrap_or_else(|error| {
         let text = error.to_string();
@@ -369,14 +380,14 @@ fn ports(settings: &Settings, problems: &mut Vec<Problem>) {
         let fix = match error.kind() {
             ErrorKind::AddrInUse => "stop it, or choose another port",
             ErrorKind::PermissionDenied => {
-                "ports below 1024 need a right of their own: run the check as the service does, or give the program \
-                 CAP_NET_BIND_SERVICE"
+                "ports below 1024 need a special privilege: run the check in the same way as the service, \
+                 or give the program CAP_NET_BIND_SERVICE"
             }
             _ => "choose an address of this machine",
         };
         let what = match error.kind() {
-            ErrorKind::AddrInUse => format!("another program has the {kind} port of {address}"),
-            _ => format!("the {kind} port of {address} cannot be had ({error})"),
+            ErrorKind::AddrInUse => format!("another program is using the {kind} port of {address}"),
+            _ => format!("the {kind} port of {address} cannot be opened ({error})"),
         };
         problems.push(Problem::new(key, what, fix));
     };
@@ -405,11 +416,11 @@ fn federation(policy: &Policy) -> String {
     let listed = policy.domains().map(ToString::to_string).collect::<Vec<_>>().join(", ");
     let listed = if listed.is_empty() { "none yet".to_owned() } else { listed };
     match policy {
-        Policy::Open => "with everybody but those that `peers deny` names".to_owned(),
+        Policy::Open => "with all relays except those blocked by `peers deny`".to_owned(),
         Policy::Allow(_) => {
-            format!("only with the domains that are listed ({listed}), and those that `peers allow` names")
+            format!("only with the listed domains ({listed}) and those added by `peers allow`")
         }
-        Policy::Deny(_) => format!("with everybody but {listed}, and those that `peers deny` names"),
+        Policy::Deny(_) => format!("with all relays except {listed} and those blocked by `peers deny`"),
     }
 }
 
@@ -422,8 +433,11 @@ fn summary(settings: &Settings, running: bool, notes: &[Problem]) -> String {
     };
     let peers: Vec<String> = settings.peers.listen.iter().map(ToString::to_string).collect();
     let scheme = if settings.http.tls.is_some() { "HTTPS" } else { "plain HTTP on loopback" };
-    let state =
-        if running { "a relay runs on this data folder now" } else { "no relay runs on this data folder" };
+    let state = if running {
+        "a relay is running on this data folder"
+    } else {
+        "no relay is running on this data folder"
+    };
     format!(
         "{judged}\n  domain        {}\n  data          {} ({state})\n  clients       {scheme} at {}\n  other relays  QUIC and TCP at {}\n  federation    {}",
         settings.domain,
@@ -460,6 +474,6 @@ mod tests {
         let closed = tokio::net::TcpSocket::new_v4().unwrap();
         closed.bind(([127, 0, 0, 1], 0).into()).unwrap();
         let line = challenge_port(&settings, closed.local_addr().unwrap().port(), true, &mut notes).await;
-        assert!(line.is_empty() && notes[0].what.contains("does not lead here"), "{line} {notes:?}");
+        assert!(line.is_empty() && notes[0].what.contains("does not reach the relay"), "{line} {notes:?}");
     }
 }

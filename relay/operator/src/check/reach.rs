@@ -15,14 +15,15 @@ pub(super) fn unreachable(settings: &Settings) -> Vec<Problem> {
             found.push(Problem::new(
                 "peers.listen",
                 "no relay outside of this machine can reach this one",
-                "set it to \"[::]:6481\" and open that port for UDP and TCP, or let another relay lend its address with circuits.through",
+                "set it to \"[::]:6481\" and open that port for UDP and TCP, or use circuits.through to be \
+                 reached through another relay",
             ));
         }
     } else if !peers.announce.is_empty() && peers.announce.iter().all(|address| is_loopback(address)) {
         found.push(Problem::new(
             "peers.announce",
-            "it names this machine alone, so that no relay outside of it can reach this one",
-            format!("name a public address, such as /dns/{domain}/udp/6481/quic-v1"),
+            "it lists only local addresses, so no relay outside of this machine can reach this one",
+            format!("use a public address, such as /dns/{domain}/udp/6481/quic-v1"),
         ));
     }
     let told = settings.public_url.as_deref();
@@ -35,8 +36,8 @@ pub(super) fn unreachable(settings: &Settings) -> Vec<Problem> {
             if told.is_some() { "public_url" } else { "http.listen" },
             "no client outside of this machine can reach this relay",
             format!(
-                "set http.listen to \"[::]:443\" with http.certificate and http.key, or public_url to \"https://{domain}\" where a proxy \
-                 on this machine serves that"
+                "set http.listen to \"[::]:443\" with http.certificate and http.key, or set public_url to \
+                 \"https://{domain}\" if a proxy on this machine serves that URL"
             ),
         ));
     }

@@ -15,8 +15,9 @@ pub(super) async fn check(
     let mut note = |what: &str, fix: &str| notes.push(Problem::new("media.store", what, fix));
     if storage.probe().await?.keeps_versions {
         note(
-            "the bucket keeps versions of objects, so deleted files stay, and media.total_gb does not limit them",
-            "switch versions off, or add a lifecycle rule that deletes old versions",
+            "the bucket has versioning enabled, so deleted files are kept, and media.total_gb does not \
+             limit them",
+            "turn off versioning, or add a lifecycle rule that deletes old versions",
         );
     }
     // The mark first, because a running relay renews it after its claim. The other checks report an unusable folder.
@@ -31,8 +32,8 @@ pub(super) async fn check(
     }
     if upkeep.has_files && !has_chunks {
         note(
-            "the store lists files, but the place for files is empty",
-            "copy them there, or correct media.store",
+            "the store lists files, but the file storage is empty",
+            "copy the files there, or correct media.store",
         );
     }
     Ok(notes)

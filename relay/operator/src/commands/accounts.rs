@@ -21,7 +21,7 @@ use crate::api::people::PersonSummary;
 
 #[derive(Debug, Subcommand)]
 pub(super) enum AccountsCommand {
-    /// List the accounts: devices, waiting items, rooms, files, and which are suspended or deleted.
+    /// List the accounts with their devices, queued items, rooms and files, and show which are suspended or deleted.
     List {
         /// Only accounts whose name contains this text.
         #[arg(value_name = "SEARCH")]
@@ -31,37 +31,37 @@ pub(super) enum AccountsCommand {
     },
     /// Show one account with its devices.
     Show {
-        /// The account: its name, its alias or its id.
+        /// The account's name, address or id.
         #[arg(value_name = "NAME")]
         name: String,
         #[command(flatten)]
         common: OutputOptions,
     },
-    /// Suspend an account: its devices cannot connect, and its messages wait. `restore` ends this.
+    /// Suspend an account: its devices cannot connect, and its messages are queued. `restore` lifts the suspension.
     Suspend {
-        /// The account: its name, its alias or its id.
+        /// The account's name, address or id.
         #[arg(value_name = "NAME")]
         name: String,
-        /// The reason, which the owner can read.
+        /// The reason, which is shown to the account's owner.
         #[arg(long, value_name = "TEXT")]
         reason: Option<String>,
         #[command(flatten)]
         common: OutputOptions,
     },
-    /// Restore a suspended or deactivated account. A guest whose stay is over gets 7 more days.
+    /// Restore a suspended or deactivated account. A guest whose access has expired gets 7 more days.
     Restore {
-        /// The account: its name, its alias or its id.
+        /// The account's name, address or id.
         #[arg(value_name = "NAME")]
         name: String,
         #[command(flatten)]
         common: OutputOptions,
     },
-    /// Set how much an account may keep in files.
+    /// Set an account's file quota.
     Quota {
-        /// The account: its name, its alias or its id.
+        /// The account's name, address or id.
         #[arg(value_name = "NAME")]
         name: String,
-        /// A size such as 20GB, or `default` for the value of the configuration.
+        /// A size such as 20GB, or `default` for the configured quota.
         #[arg(value_name = "SIZE")]
         size: String,
         #[command(flatten)]
@@ -69,16 +69,16 @@ pub(super) enum AccountsCommand {
     },
     /// Print everything that the relay stores about an account, as JSON, for its owner.
     Export {
-        /// The account: its name, its alias or its id.
+        /// The account's name, address or id.
         #[arg(value_name = "NAME")]
         name: String,
         #[command(flatten)]
         common: OutputOptions,
     },
-    /// Delete an account and everything that the relay stores for it. This cannot be undone, and the
-    /// name stays taken until you release it. Works whether the relay runs or not.
+    /// Delete an account and everything that the relay stores for it. This cannot be undone, and the name stays taken until you
+    /// release it. Works whether or not the relay is running.
     Delete {
-        /// The account: its name, its alias or its id.
+        /// The account's name, address or id.
         #[arg(value_name = "NAME")]
         name: String,
         /// Delete without asking for confirmation.
@@ -87,10 +87,10 @@ pub(super) enum AccountsCommand {
         #[command(flatten)]
         common: OutputOptions,
     },
-    /// Delete an account whose devices and 24 words are lost, and print an invitation for a new one with the same name
-    /// and teams. This also frees the name of a deleted account.
+    /// Delete an account whose devices and recovery phrase are lost, and print an invitation for a new account with the same
+    /// name and teams. This command also frees the name of a deleted account.
     Release {
-        /// The account: its name, its alias or its id.
+        /// The account's name, address or id.
         #[arg(value_name = "NAME")]
         name: String,
         /// Release without asking for confirmation.
@@ -101,16 +101,16 @@ pub(super) enum AccountsCommand {
     },
     /// Shut a lost or stolen device out of the relay. A notice asks its owner to revoke it.
     ShutOut(DeviceArgs),
-    /// Let a device in again that was shut out.
+    /// Let a device that was shut out connect again.
     LetIn(DeviceArgs),
 }
 
 #[derive(Debug, Args)]
 pub(super) struct DeviceArgs {
-    /// The account: its name, its alias or its id.
+    /// The account's name, address or id.
     #[arg(value_name = "NAME")]
     name: String,
-    /// The id of the device as in `accounts show`, or the start of it.
+    /// The device id as shown by `accounts show`, or a prefix of it.
     #[arg(value_name = "DEVICE")]
     device: String,
     #[command(flatten)]
@@ -135,8 +135,8 @@ pub(super) async fn run(command: AccountsCommand) -> anyhow::Result<ExitCode> {
                 change(&common, Method::PUT, &name, "/suspension", &SuspensionRequest { reason }).await?;
             common.print(&entry, |entry| {
                 format!(
-                    "{0} is suspended: its devices cannot connect, and messages wait for them.\n\
-                     `posthouse-relay accounts restore {0}` ends this.",
+                    "{0} is suspended: its devices cannot connect, and its messages are \
+                     queued.\n`posthouse-relay accounts restore {0}` lifts the suspension.",
                     entry.alias
                 )
             })
@@ -146,7 +146,7 @@ pub(super) async fn run(command: AccountsCommand) -> anyhow::Result<ExitCode> {
             common.print(&entry, |entry| {
                 let stay = entry.guest_until.map(|end| format!(", and is a guest until {}", date(end)));
                 format!(
-                    "{} is not suspended{}; its devices connect by themselves",
+                    "{} is not suspended{}; its devices reconnect automatically",
                     entry.alias,
                     stay.unwrap_or_default()
                 )
@@ -162,10 +162,10 @@ pub(super) async fn run(command: AccountsCommand) -> anyhow::Result<ExitCode> {
                 let used = bytes::text(entry.files_bytes);
                 match entry.files_quota {
                     Some(quota) => {
-                        format!("{} may keep {} in files, and has {used}", entry.alias, bytes::text(quota))
+                        format!("{} has a file quota of {}, and uses {used}", entry.alias, bytes::text(quota))
                     }
                     None => format!(
-                        "{} may keep what media.quota_mb_per_account says, and has {used}",
+                        "{} has the default file quota (media.quota_mb_per_account), and uses {used}",
                         entry.alias
                     ),
                 }
@@ -215,7 +215,7 @@ async fn delete(name: &str, yes: bool, common: &OutputOptions) -> anyhow::Result
 async fn release(name: &str, yes: bool, common: &OutputOptions) -> anyhow::Result<ExitCode> {
     let AccountDetail { entry, .. } = access::get(common, &account(name)).await?;
     if !yes {
-        confirm(&entry, "A new account gets its name and its teams.")?;
+        confirm(&entry, "A new account will get the same name and teams.")?;
     }
     let path = format!("{}/release", account(&entry.account));
     let person: PersonSummary = access::call(common, Method::POST, &path, &()).await?;
@@ -231,7 +231,8 @@ async fn set_access(
         access::call(&common, Method::PATCH, &path, &DeviceAccess { device, shut_out }).await?;
     let end = match shut_out {
         true => {
-            "A notice asks the owner to revoke the device. Until then, new devices of the account are shut out too."
+            "A notice asks the owner to revoke the device. Until then, new devices of the account are also \
+             shut out."
         }
         false => "The device can connect again.",
     };
@@ -253,8 +254,8 @@ fn owner(entry: &AccountSummary) -> impl Iterator<Item = (&'static str, String)>
 fn confirm(entry: &AccountSummary, afterwards: &str) -> anyhow::Result<()> {
     let AccountSummary { alias, devices, waiting, .. } = entry;
     let what = format!(
-        "{alias} has {devices} devices, for which {waiting} items wait. All of this is deleted permanently, with its files \
-         and the reports about it. {afterwards}"
+        "{alias} has {devices} devices with {waiting} queued items. The account will be permanently \
+         deleted, together with its files and the reports about it. {afterwards}"
     );
     terminal::confirm(&what, alias)
 }
@@ -267,10 +268,9 @@ fn by(deleted: &DeletionInfo) -> String {
 fn table(all: &[AccountSummary], search: Option<&str>) -> String {
     if all.is_empty() {
         return match search {
-            Some(search) => format!("no account has a name with `{search}`"),
-            None => {
-                "no account is registered yet; `posthouse-relay invite --link` invites somebody".to_owned()
-            }
+            Some(search) => format!("no account name contains `{search}`"),
+            None => "no account is registered yet; `posthouse-relay invite --link` creates an invitation"
+                .to_owned(),
         };
     }
     // An account whose name was released has its long id as its name.
@@ -345,9 +345,10 @@ fn format_text(detail: &AccountDetail) -> String {
 fn deletion_text(DeletionResult { entry, copies }: &DeletionResult, running: bool) -> String {
     let how = entry.deleted.as_ref().map(by).unwrap_or_default();
     let told = if running {
-        "everybody who shares a room with it is notified"
+        "everyone who shares a chat with it is notified"
     } else {
-        "everybody who shares a room with it is notified, and its files are deleted, when the relay runs again"
+        "when the relay next starts, everyone who shares a chat with it is notified and its files are \
+         deleted"
     };
     let mut text = format!(
         "{} was {how}; {told}.\nThe name remains taken until you release it. Your backups still contain its data, and other \
@@ -357,7 +358,10 @@ fn deletion_text(DeletionResult { entry, copies }: &DeletionResult, running: boo
     for copy in copies {
         let until = match copy.as_str() {
             FORMER_STORE => {
-                format!("the relay deletes it {KEEP_FORMER_DAYS} days after the last upgrade, or you can now")
+                format!(
+                    "the relay deletes this copy {KEEP_FORMER_DAYS} days after the last upgrade, or you \
+                     can delete it now"
+                )
             }
             _ => "delete it if you do not need it".to_owned(),
         };

@@ -34,33 +34,34 @@ const MAX_RETRY: Duration = Duration::from_secs(15 * 60);
 
 #[derive(Debug, Subcommand)]
 pub(super) enum BackupCommand {
-    /// Make a backup in a new folder. Works whether the relay runs or not.
+    /// Create a backup in a new folder. Works whether or not the relay is running.
     Create {
-        /// The new folder, on a disk of this machine.
+        /// The new folder, on a local disk.
         #[arg(value_name = "FOLDER")]
         folder: PathBuf,
-        /// Leave out the files that people have sent.
+        /// Leave out the files that users have sent.
         #[arg(long)]
         without_files: bool,
         #[command(flatten)]
         common: OutputOptions,
     },
-    /// Make a backup every day, and delete the oldest ones. Runs beside the relay until SIGTERM or SIGINT.
+    /// Create a backup every day, and delete the oldest backups. Runs alongside the relay until SIGTERM or SIGINT.
     Daily(DailyArgs),
-    /// Check every file of a backup.
+    /// Verify every file in a backup.
     Verify {
-        /// The folder of the backup.
+        /// The backup folder.
         #[arg(value_name = "FOLDER")]
         folder: PathBuf,
         #[command(flatten)]
         common: OutputOptions,
     },
-    /// Put a backup into the data folder. The relay must not run. Files of people that are damaged or missing are left out.
+    /// Restore a backup into the data folder. The relay must be stopped. Users' files that are damaged or missing are skipped.
     Restore {
-        /// The folder of the backup.
+        /// The backup folder.
         #[arg(value_name = "FOLDER")]
         folder: PathBuf,
-        /// Replace the store that is there, and keys that do not belong to the backup. They are kept in a folder.
+        /// Replace the existing store, and any keys that do not belong to the backup. The old files are kept in a separate
+        /// folder.
         #[arg(long)]
         replace: bool,
         #[command(flatten)]
@@ -70,13 +71,13 @@ pub(super) enum BackupCommand {
 
 #[derive(Debug, Args)]
 pub(super) struct DailyArgs {
-    /// The folder for the backups. Each is named `daily-` and its date in UTC.
+    /// The folder for the backups. Each backup is named `daily-` followed by its date in UTC.
     #[arg(value_name = "FOLDER")]
     folder: PathBuf,
     /// Number of backups to keep.
     #[arg(long, value_name = "N", default_value = "7", value_parser = at_least_one)]
     keep: NonZeroUsize,
-    /// Leave out the files that people have sent.
+    /// Leave out the files that users have sent.
     #[arg(long)]
     without_files: bool,
     #[command(flatten)]
@@ -114,7 +115,7 @@ pub(super) async fn run(command: BackupCommand) -> anyhow::Result<ExitCode> {
 }
 
 fn at_least_one(text: &str) -> Result<NonZeroUsize, &'static str> {
-    text.parse().map_err(|_| "write a whole number, 1 or more")
+    text.parse().map_err(|_| "enter a whole number, 1 or more")
 }
 
 /// Runs until a signal. A failed backup does not end it: Kubernetes sends no clients to a pod of which one container is down.
@@ -179,7 +180,7 @@ fn report(made: &Created, common: &OutputOptions) -> anyhow::Result<()> {
     common.print(made, |made| format!("made {}: {}", made.folder.display(), text(&made.description)))?;
     anyhow::ensure!(
         made.losses.is_empty(),
-        "the backup has keys and accounts, but not all else:{}",
+        "the backup contains keys and accounts, but is incomplete:{}",
         list(&made.losses)
     );
     Ok(())
@@ -188,25 +189,35 @@ fn report(made: &Created, common: &OutputOptions) -> anyhow::Result<()> {
 fn restored_text(restored: &Restored, settings: &Settings) -> String {
     let mut lines = vec![format!("restored {}", text(&restored.description))];
     if !restored.losses.is_empty() {
-        lines.push(format!("keys and accounts are back, but these files are NOT:{}", list(&restored.losses)));
+        lines.push(format!(
+            "keys and accounts were restored, but these files were NOT:{}",
+            list(&restored.losses)
+        ));
     }
     if let Some(kept) = &restored.kept {
-        let what = if restored.replaced_keys { "data, with other keys," } else { "store" };
-        lines.push(format!("the former {what} is in {}; delete it when the relay runs well", kept.display()));
+        let what = if restored.replaced_keys { "data, with different keys," } else { "store" };
+        lines.push(format!(
+            "the previous {what} is in {}; delete it once the relay is running well",
+            kept.display()
+        ));
     }
     lines.push(format!(
-        "everything since {} is undone, so repeat it before people connect: suspensions, deletions, devices that were shut out, \
-         closed rooms, withdrawn tokens and invites, and changes of people and teams. Groups heal when their members connect",
+        "all changes since {} have been undone. Before users connect, repeat any suspensions, deletions, \
+         device shut-outs, room closures, withdrawals of tokens and invitations, and changes to people and \
+         teams. Groups recover when their members connect",
         utc(restored.description.created)
     ));
     lines.extend(restored.manifest.map(|seq| format!("signed manifest {seq}; {AFTER_SKIP}")));
     lines.push(match settings.postgres {
-        Some(_) => "next: move it to an empty database with `posthouse-relay migrate --to postgres`".into(),
+        Some(_) => {
+            "next: move the store to an empty database with `posthouse-relay migrate --to postgres`".into()
+        }
         None => "next: start the relay".into(),
     });
     if !matches!(&settings.media.storage, StorageConfig::Folder(media) if media.starts_with(&settings.data)) {
         lines.push(
-            "then, unless this is a trial: `posthouse-relay media adopt` lets it delete files in media.store"
+            "then, unless this is a test restore, run `posthouse-relay media adopt` so that the relay can \
+             delete files in media.store"
                 .into(),
         );
     }
@@ -221,10 +232,12 @@ fn list(Losses { damaged, missing, not_copied }: &Losses) -> String {
         lines.push(format!("{} more are damaged; --json lists all", damaged.len() - MAX_LISTED));
     }
     if *missing > 0 {
-        lines.push(format!("parts of people's files that are missing: {missing}"));
+        lines.push(format!("missing chunks of users' files: {missing}"));
     }
     lines.extend(
-        not_copied.iter().map(|why| format!("parts of people's files that cannot be copied, first {why}")),
+        not_copied
+            .iter()
+            .map(|why| format!("chunks of users' files that cannot be copied, starting with {why}")),
     );
     lines.iter().map(|line| format!("\n  {line}")).collect::<Vec<_>>().concat()
 }
@@ -250,9 +263,9 @@ async fn settle_running(relay: &ControlClient) -> anyhow::Result<()> {
 
 fn text(backup: &BackupDescription) -> String {
     let media = match backup.media {
-        Some(1) => "with 1 part of a file".to_owned(),
-        Some(count) => format!("with {count} parts of files"),
-        None => "without the files that people have sent".to_owned(),
+        Some(1) => "with 1 file chunk".to_owned(),
+        Some(count) => format!("with {count} file chunks"),
+        None => "without the files that users have sent".to_owned(),
     };
     format!("{} of {}, {media}", backup.domain, utc(backup.created))
 }

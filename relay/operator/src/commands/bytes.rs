@@ -5,7 +5,7 @@ const UNITS: [&str; 5] = ["B", "KiB", "MiB", "GiB", "TiB"];
 
 /// Reads a size such as `500 MB`, `5GiB` or `5g`. All units are powers of 1024.
 pub(super) fn read(text: &str) -> Result<u64, String> {
-    let wrong = || format!("`{text}` is no size: write a number with MB, GB or TB, such as 5GB");
+    let wrong = || format!("`{text}` is not a size: enter a number with MB, GB or TB, such as 5GB");
     let text = text.trim();
     let end = text.find(|c: char| !c.is_ascii_digit()).unwrap_or(text.len());
     let number: u64 = text[..end].parse().map_err(|_| wrong())?;

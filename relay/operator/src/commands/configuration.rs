@@ -13,12 +13,12 @@ use crate::control::ControlClient;
 
 #[derive(Debug, Subcommand)]
 pub(super) enum ConfigCommand {
-    /// Show all settings in force, and where each comes from. Secrets are not shown.
+    /// Show all current settings and the source of each. Secrets are not shown.
     Show {
         #[command(flatten)]
         common: OutputOptions,
     },
-    /// Make the running relay read its configuration and certificate again. A configuration with mistakes changes nothing.
+    /// Make the running relay reload its configuration and certificate. An invalid configuration changes nothing.
     Reload {
         #[command(flatten)]
         common: OutputOptions,
@@ -66,7 +66,7 @@ fn table(all: &[Setting], running: bool) -> String {
         format!("{:width$}  {origin:11}  {value}", setting.key)
     };
     let head = format!("{:width$}  {:11}  VALUE", "KEY", "FROM");
-    let stopped = "The relay does not run. It would start with these settings.";
+    let stopped = "The relay is not running. It would start with these settings.";
     std::iter::once(head)
         .chain(all.iter().map(line))
         .chain((!running).then(|| stopped.to_owned()))

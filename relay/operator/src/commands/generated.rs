@@ -73,7 +73,7 @@ fn pages(program: Command) -> Vec<Man> {
 fn write(dir: &Path, page: &Man) -> anyhow::Result<()> {
     let written = std::fs::create_dir_all(dir).and_then(|()| page.generate_to(dir));
     let path = dir.join(page.get_filename());
-    written.with_context(|| format!("writing {}; name a folder that is yours", path.display()))?;
+    written.with_context(|| format!("writing {}; choose a folder that you can write to", path.display()))?;
     Ok(())
 }
 

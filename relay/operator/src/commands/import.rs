@@ -19,16 +19,17 @@ use crate::api::import::{ImportReport, ImportRequest, ImportedRow, MAX_FILE, Row
 
 #[derive(Debug, Args)]
 pub(super) struct ImportArgs {
-    /// A CSV or TSV file with a column Name, and optionally E-mail, Teams and Alias.
+    /// A CSV or TSV file with a Name column, and optionally E-mail, Teams and Alias columns.
     #[arg(value_name = "FILE")]
     file: PathBuf,
     /// Import what the preview shows.
     #[arg(long)]
     yes: bool,
-    /// Write the invitations to this CSV file, which only you can read, instead of printing them. It keeps earlier ones.
+    /// Write the invitations to this CSV file instead of printing them. Only you can read the file. Invitations that are
+    /// already in the file are kept.
     #[arg(long, value_name = "FILE")]
     links: Option<PathBuf>,
-    /// Also replace the links that people of the file have not used yet.
+    /// Also replace the unused links of the people in the file.
     #[arg(long)]
     new_links: bool,
     #[command(flatten)]
@@ -58,7 +59,7 @@ pub(super) async fn run(args: ImportArgs) -> anyhow::Result<ExitCode> {
 
 /// Adds links to their file, which is replaced in one step.
 fn save_links(path: &Path, new: &str) -> anyhow::Result<()> {
-    const OTHER: &str = "it exists, and is no file of links; give --links another name";
+    const OTHER: &str = "the file exists and is not a links file; give --links another file name";
     let earlier = match std::fs::symlink_metadata(path) {
         Err(error) if error.kind() == io::ErrorKind::NotFound => Vec::new(),
         Ok(found) if !found.is_file() => anyhow::bail!(OTHER),

@@ -23,19 +23,19 @@ pub(super) struct InviteArgs {
     /// Number of days until the token expires.
     #[arg(long, value_name = "N", default_value_t = 7, value_parser = clap::value_parser!(u32).range(1..=3650))]
     expires_days: u32,
-    /// A remark for `invites list`, such as whom it is for.
+    /// A note for `invites list`, such as who the invitation is for.
     #[arg(long, value_name = "TEXT")]
     note: Option<String>,
-    /// A team that its users join. It is created if it is missing. Can be repeated.
+    /// A team that the invited users join. It is created if it does not exist. Can be repeated.
     #[arg(long = "team", value_name = "TEAM")]
     teams: Vec<String>,
-    /// Make its users guests: they do not see the directory, and are suspended after so many days.
+    /// Make the invited users guests. Guests cannot see the directory, and are suspended after this number of days.
     #[arg(long, value_name = "N")]
     guest_days: Option<u32>,
-    /// Print a link with the relay and the token, which a new person can open.
+    /// Print a link that contains the relay and the token, for the new user to open.
     #[arg(long)]
     link: bool,
-    /// Print the link also as a QR code.
+    /// Also print the link as a QR code.
     #[arg(long)]
     qr: bool,
     #[command(flatten)]
@@ -44,14 +44,14 @@ pub(super) struct InviteArgs {
 
 #[derive(Debug, Subcommand)]
 pub(super) enum InvitesCommand {
-    /// List the invites that can still be used.
+    /// List the invitations that can still be used.
     List {
         #[command(flatten)]
         common: OutputOptions,
     },
-    /// Withdraw an invite. Accounts that were registered with it stay.
+    /// Withdraw an invitation. Accounts that were registered with it are not affected.
     Withdraw {
-        /// The id of the invite, or the start of it.
+        /// The invitation id, or a prefix of it.
         #[arg(value_name = "ID")]
         id: String,
         #[command(flatten)]
@@ -94,14 +94,15 @@ pub(super) async fn run(command: InvitesCommand) -> anyhow::Result<ExitCode> {
         InvitesCommand::Withdraw { id, common } => {
             let path = path("invites", &id);
             let gone: InviteSummary = access::call(&common, Method::DELETE, &path, &()).await?;
-            common.print(&gone, |gone| format!("nobody can register with the invite {} any more", gone.id))
+            common
+                .print(&gone, |gone| format!("the invitation {} can no longer be used to register", gone.id))
         }
     }
 }
 
 fn table(all: &[InviteSummary]) -> String {
     if all.is_empty() {
-        return "no invite is open; `posthouse-relay invite --link` makes one".to_owned();
+        return "there are no open invitations; `posthouse-relay invite --link` creates one".to_owned();
     }
     let line = |invite: &InviteSummary| {
         let parts = [

@@ -15,8 +15,8 @@ use crate::control::ControlClient;
 use crate::key_rotation::{MailbagKeyReplacement, stopped};
 
 /// What the operator has to do after manifests were skipped.
-pub(super) const AFTER_SKIP: &str =
-    "the root key is new: make a new backup, and replace again any key that was stolen since the copy";
+pub(super) const AFTER_SKIP: &str = "the root key has changed: make a new backup, and again replace any key that was stolen after the copy \
+     was made";
 
 #[derive(Debug, Subcommand)]
 pub(super) enum KeysCommand {
@@ -28,8 +28,8 @@ pub(super) enum KeysCommand {
     /// Replace a key. Other relays and clients learn the new one automatically.
     #[command(subcommand)]
     Rotate(RotateCommand),
-    /// Make others trust a data folder that was copied back by hand: sign a manifest that follows
-    /// all which the copy lacks. Run it before the relay starts. `backup restore` does this itself.
+    /// Make other relays and clients trust a data folder that you restored by hand. This signs a manifest that supersedes all
+    /// manifests missing from the copy. Run it before you start the relay. `backup restore` does this automatically.
     Skip {
         #[command(flatten)]
         common: OutputOptions,
@@ -44,20 +44,18 @@ pub(super) enum RotateCommand {
         #[command(flatten)]
         how: NodeOptions,
     },
-    /// Replace the ordering key, which signs decisions and alias bindings. A room refuses the old
-    /// key as soon as it has seen a decision that the new key signed.
+    /// Replace the ordering key, which signs decisions and address bindings. A room rejects the old key as soon as it has seen
+    /// a decision that the new key signed.
     Ordering {
         #[command(flatten)]
         common: OutputOptions,
     },
-    /// Replace the root key, which signs manifests. The new one is the key that every manifest has
-    /// announced.
+    /// Replace the root key, which signs manifests. The new root key is the one that the manifests have announced in advance.
     Root {
         #[command(flatten)]
         common: OutputOptions,
     },
-    /// Replace the key to which other relays encrypt mailbags. The seven keys before it still
-    /// decrypt.
+    /// Replace the key that other relays use to encrypt mailbags. The previous seven keys are kept for decryption.
     Mailbag {
         #[command(flatten)]
         common: OutputOptions,
@@ -125,8 +123,8 @@ async fn rotate_mailbag(common: &OutputOptions) -> anyhow::Result<ExitCode> {
             None => "the relay publishes the new key at its next start".to_owned(),
         };
         format!(
-            "replaced the mailbag key\nold {before}\nnew {after}\nthe old key still decrypts what holders have\n\
-             {next}\nmake a new backup, because earlier ones lack the new key"
+            "replaced the mailbag key\nold {before}\nnew {after}\nthe old key still decrypts mailbags that \
+             are already held\n{next}\nmake a new backup, because earlier ones lack the new key"
         )
     })
 }
@@ -134,7 +132,7 @@ async fn rotate_mailbag(common: &OutputOptions) -> anyhow::Result<ExitCode> {
 fn table(report: &KeysReport) -> String {
     let mut text = match report.manifest {
         Some(seq) => format!("manifest {seq}"),
-        None => "no manifest yet: the relay has never served".to_owned(),
+        None => "no manifest yet: the relay has never run".to_owned(),
     };
     for key in &report.keys {
         // Writing to a `String` cannot fail.
@@ -159,7 +157,7 @@ fn format_text(done: &KeyReplacement) -> String {
     }
     let old = match (done.which, done.until) {
         (KeyRole::Node, Some(until)) => format!(
-            "the old key stays listed until {}, so that what it has signed remains valid; its private half \
+            "the old key stays listed until {}, so that what it has signed remains valid; its private key \
              was deleted",
             utc(until)
         ),
@@ -169,8 +167,9 @@ fn format_text(done: &KeyReplacement) -> String {
                 .to_owned()
         }
         (KeyRole::Ordering, _) => {
-            "the old key is no longer used. Decisions that it signed remain valid, and alias bindings are \
-             signed again. A room refuses the old key once it has seen a decision that the new key signed"
+            "the old key is no longer used. Decisions that it signed remain valid, and address bindings \
+             are signed again. A room rejects the old key once it has seen a decision that the new key \
+             signed"
                 .to_owned()
         }
         (KeyRole::Root, _) => {
@@ -190,7 +189,7 @@ fn format_text(done: &KeyReplacement) -> String {
             "manifest {seq} names the new key. The relay uses it from its next start, and other relays and \
              clients learn it automatically"
         ),
-        (false, None) => "the relay has never served, so no other relay has to be notified".to_owned(),
+        (false, None) => "the relay has never run, so no other relay has to be notified".to_owned(),
     };
     let _ = write!(text, "\n{next}");
     let backup = "make a new backup of keys.toml, because earlier ones contain the old key";

@@ -43,7 +43,8 @@ pub(super) fn people(all: &[PersonSummary], empty: &str) -> String {
 /// Formats the new link of a person.
 pub(super) fn invitation(person: &PersonSummary) -> String {
     format!(
-        "Whoever has this link can register {} within {PERSONAL_LINK_DAYS} days. It is shown only once:\n{}",
+        "Anyone with this link can register {} within {PERSONAL_LINK_DAYS} days. The link is shown only \
+         once:\n{}",
         person.alias,
         person.link.as_deref().unwrap_or_default()
     )

@@ -19,7 +19,7 @@ use crate::control::ControlClient;
 
 #[derive(Debug, Subcommand)]
 pub(super) enum MediaCommand {
-    /// List how much each account keeps in files, the largest first.
+    /// List the file storage usage of each account, largest first.
     List {
         /// Maximum number of accounts.
         #[arg(long, value_name = "N", default_value_t = 1000)]
@@ -29,19 +29,19 @@ pub(super) enum MediaCommand {
     },
     /// Show a file: its size, how many accounts keep it, and whether it is refused.
     Show {
-        /// The file, as a report, the log or `accounts export` names it.
+        /// The file name, as shown in a report, the log or `accounts export`.
         #[arg(value_name = "FILE", value_parser = file_name)]
         file: BlobName,
         #[command(flatten)]
         common: OutputOptions,
     },
-    /// Delete a file, or all files of an account. People who still have a deleted file can upload it again; `refuse`
-    /// prevents that. The relay must run.
+    /// Delete a file, or all of an account's files. Anyone who still has a deleted file can upload it again; `refuse` prevents
+    /// that. The relay must be running.
     Delete {
-        /// The file, as a report, the log or `accounts export` names it.
+        /// The file name, as shown in a report, the log or `accounts export`.
         #[arg(value_name = "FILE", value_parser = file_name, required_unless_present = "account")]
         file: Option<BlobName>,
-        /// Delete all files that this account keeps: its name, its alias or its id.
+        /// Delete all files of the account with this name, address or id.
         #[arg(long, value_name = "NAME", conflicts_with = "file")]
         account: Option<String>,
         /// Delete without asking for confirmation.
@@ -50,12 +50,12 @@ pub(super) enum MediaCommand {
         #[command(flatten)]
         common: OutputOptions,
     },
-    /// Delete a file, and never take it or pass it on again. The relay must run.
+    /// Delete a file, and never accept or forward it again. The relay must be running.
     Refuse {
-        /// The file, as a report, the log or `accounts export` names it.
+        /// The file name, as shown in a report, the log or `accounts export`.
         #[arg(value_name = "FILE", value_parser = file_name)]
         file: BlobName,
-        /// A remark for `media refused`, such as the number of a case.
+        /// A note for `media refused`, such as a case number.
         #[arg(long, value_name = "TEXT")]
         note: Option<String>,
         /// Refuse without asking for confirmation.
@@ -64,8 +64,8 @@ pub(super) enum MediaCommand {
         #[command(flatten)]
         common: OutputOptions,
     },
-    /// Make this store the owner of the folder or bucket for files, as after a restore. The relay then deletes there
-    /// what it does not know. The relay must run.
+    /// Make this store the owner of the file storage (a folder or bucket), for example after a restore. The relay then deletes
+    /// any files there that its store does not list. The relay must be running.
     Adopt {
         /// Adopt without asking for confirmation.
         #[arg(long)]
@@ -73,7 +73,7 @@ pub(super) enum MediaCommand {
         #[command(flatten)]
         common: OutputOptions,
     },
-    /// List the files that are refused.
+    /// List the refused files.
     Refused {
         /// Maximum number of files.
         #[arg(long, value_name = "N", default_value_t = 1000)]
@@ -83,7 +83,7 @@ pub(super) enum MediaCommand {
     },
     /// Accept uploads of a refused file again.
     Allow {
-        /// The name of the file, as `media refused` lists it.
+        /// The file name, as listed by `media refused`.
         #[arg(value_name = "FILE", value_parser = file_name)]
         file: BlobName,
         #[command(flatten)]
@@ -96,7 +96,8 @@ pub(super) enum MediaCommand {
 fn file_name(text: &str) -> Result<BlobName, String> {
     text.split(['/', '.', '?']).find_map(|part| part.trim().to_ascii_lowercase().parse().ok()).ok_or_else(
         || {
-            "the name of a file has 64 hexadecimal digits; reports, the log and `accounts export` contain it"
+            "a file name has 64 hexadecimal digits; you can find it in a report, the log or `accounts \
+             export`"
                 .to_owned()
         },
     )
@@ -121,7 +122,10 @@ pub(super) async fn run(command: MediaCommand) -> anyhow::Result<ExitCode> {
                 let found: MediaFile = relay.get(&path).await?;
                 if !yes {
                     confirm(
-                        &format!("{}\nThe file is deleted for everybody here.", format_text(&found)),
+                        &format!(
+                            "{}\nThe file will be deleted for everyone on this relay.",
+                            format_text(&found)
+                        ),
                         "delete",
                     )?;
                 }
@@ -136,13 +140,13 @@ pub(super) async fn run(command: MediaCommand) -> anyhow::Result<ExitCode> {
             })
         }
         MediaCommand::Delete { account, yes, common, .. } => {
-            let account = path("accounts", &account.context("name a file or an account")?);
+            let account = path("accounts", &account.context("specify a file or an account")?);
             let (alias, gone) = with_relay(&common, async |relay| {
                 let AccountDetail { entry, .. } = relay.get(&account).await?;
                 if !yes {
                     let size = bytes::text(entry.files_bytes);
                     confirm(
-                        &format!("{} keeps {size} in files. All of them are deleted.", entry.alias),
+                        &format!("{} has {size} of files. All of them will be deleted.", entry.alias),
                         "delete",
                     )?;
                 }
@@ -158,7 +162,10 @@ pub(super) async fn run(command: MediaCommand) -> anyhow::Result<ExitCode> {
                 let found: MediaFile = relay.get(&path).await?;
                 if !yes && found.bytes > 0 {
                     confirm(
-                        &format!("{}\nThe file is deleted, and refused from now on.", format_text(&found)),
+                        &format!(
+                            "{}\nThe file will be deleted, and refused from now on.",
+                            format_text(&found)
+                        ),
                         "refuse",
                     )?;
                 }
@@ -167,7 +174,8 @@ pub(super) async fn run(command: MediaCommand) -> anyhow::Result<ExitCode> {
             .await?;
             common.print(&refused, |refused| {
                 format!(
-                    "{0} is refused: this relay neither takes it nor passes it on.\n`posthouse-relay media allow {0}` ends this.",
+                    "{0} is refused: this relay will neither accept nor forward it.\n`posthouse-relay \
+                     media allow {0}` allows it again.",
                     refused.file
                 )
             })
@@ -175,13 +183,14 @@ pub(super) async fn run(command: MediaCommand) -> anyhow::Result<ExitCode> {
         MediaCommand::Adopt { yes, common } => {
             let relay = ControlClient::on(&common.settings()?.data).await?;
             if !yes {
-                let what = "From its next cleaning on, this relay deletes all files in media.store that its store does not \
-                            know. If another relay or a newer backup needs them, they are lost.";
+                let what = "From the next clean-up on, this relay will delete all files in media.store that its \
+                     store does not list. If another relay or a newer backup needs these files, they will \
+                     be lost.";
                 confirm(what, "adopt")?;
             }
             relay.call::<()>(Method::POST, "/storage/adopt", &()).await?;
             common.print(&serde_json::json!({ "adopted": true }), |_| {
-                "the place for files belongs to this store".to_owned()
+                "the file storage belongs to this store".to_owned()
             })
         }
         MediaCommand::Refused { limit, common } => {
@@ -192,7 +201,7 @@ pub(super) async fn run(command: MediaCommand) -> anyhow::Result<ExitCode> {
         MediaCommand::Allow { file, common } => {
             let path = format!("/media/{file}/refusal");
             let allowed: MediaFile = access::call(&common, Method::DELETE, &path, &()).await?;
-            common.print(&allowed, |allowed| format!("{} is not refused any more", allowed.file))
+            common.print(&allowed, |allowed| format!("{} is no longer refused", allowed.file))
         }
     }
 }
@@ -200,7 +209,7 @@ pub(super) async fn run(command: MediaCommand) -> anyhow::Result<ExitCode> {
 /// Formats the usage as a table, one line for each account.
 fn usage(all: &[MediaAccount]) -> String {
     if all.is_empty() {
-        return "no account keeps files on this relay".to_owned();
+        return "no account has files on this relay".to_owned();
     }
     let name = |entry: &MediaAccount| entry.alias.clone().unwrap_or_else(|| entry.account.clone());
     let width = all.iter().map(|entry| name(entry).len()).max().unwrap_or_default();

@@ -11,7 +11,7 @@ use crate::migration;
 
 #[derive(Debug, Args)]
 pub(super) struct MigrateArgs {
-    /// Where the store goes: `postgres` (the database in store.url), the URL of a database, or `sqlite` (the data folder).
+    /// Where to move the store: `postgres` (the database in store.url), a database URL, or `sqlite` (the data folder).
     #[arg(long, value_name = "WHERE")]
     to: String,
     #[command(flatten)]
@@ -28,13 +28,15 @@ pub(super) async fn run(MigrateArgs { to, common }: MigrateArgs) -> anyhow::Resu
             config.store.url = Some(to);
             (false, "set store.url to this URL, and start the relay")
         }
-        _ => bail!("write `--to postgres` or `--to sqlite`"),
+        _ => bail!("use `--to postgres` or `--to sqlite`"),
     };
     let settings = config.settings()?;
-    let database =
-        settings.postgres.as_ref().context("no database is named: set store.url and store.secret_file")?;
+    let database = settings
+        .postgres
+        .as_ref()
+        .context("no database is configured: set store.url and store.secret_file")?;
     if ControlClient::if_any(&settings.data).await?.is_some() {
-        bail!("the relay runs: stop it first");
+        bail!("the relay is running: stop it first");
     }
     let moved = match is_back {
         true => Box::pin(migration::to_sqlite(&settings, database)).await?,
@@ -42,7 +44,14 @@ pub(super) async fn run(MigrateArgs { to, common }: MigrateArgs) -> anyhow::Resu
     };
     common.print(&moved, |moved| {
         let (rows, file) = (moved.rows, moved.file.display());
-        let (new, old) = if is_back { (file.to_string(), database.to_string()) } else { (database.to_string(), file.to_string()) };
-        format!("moved the store to {new}: {rows} rows copied and compared\nthe former store is in {old}; delete it when the relay runs well\nnext: {next}")
+        let (new, old) = if is_back {
+            (file.to_string(), database.to_string())
+        } else {
+            (database.to_string(), file.to_string())
+        };
+        format!(
+            "moved the store to {new}: {rows} rows copied and compared\nthe previous store is in {old}; \
+             delete it once the relay is running well\nnext: {next}"
+        )
     })
 }

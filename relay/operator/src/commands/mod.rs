@@ -56,13 +56,11 @@ enum Command {
         /// Write the relay's addresses to this file, as JSON, when it is ready.
         #[arg(long, value_name = "FILE")]
         ready_file: Option<PathBuf>,
-        /// Start with an empty store if the old one is permanently lost. No account is registered
-        /// in it.
+        /// Start with an empty store if the old store is permanently lost. The new store has no accounts.
         #[arg(long)]
         new_store: bool,
     },
-    /// Create a configuration file with comments, and the relay's keys. Existing files are not
-    /// overwritten.
+    /// Create a commented configuration file and the relay's keys. Existing files are not overwritten.
     Init {
         #[command(flatten)]
         options: Options,
@@ -73,35 +71,34 @@ enum Command {
         #[command(flatten)]
         options: Options,
     },
-    /// Print an invite token, with which people register. Works whether the relay
-    /// runs or not.
+    /// Print an invite token that people can use to register. Works whether or not the relay is running.
     Invite(invites::InviteArgs),
-    /// List or withdraw invites.
+    /// List or withdraw invitations.
     #[command(subcommand)]
     Invites(invites::InvitesCommand),
-    /// Tell people something, as a notice of the relay.
+    /// Send, list or withdraw notices to users.
     #[command(subcommand, visible_alias = "notice")]
     Notices(notices::NoticesCommand),
-    /// List, show or close what people have reported.
+    /// List, show or close users' reports.
     #[command(subcommand)]
     Reports(notices::ReportsCommand),
-    /// Run a gateway, which wakes phones through Google's and Apple's push services. For publishers of apps.
+    /// Run a gateway, which wakes phones through Google's and Apple's push services. For app publishers.
     Gateway {
-        /// The configuration file of the gateway.
+        /// The gateway's configuration file.
         #[arg(long, value_name = "FILE")]
         config: PathBuf,
     },
-    /// Count the one-time codes that were sent to phone numbers, and entered.
+    /// Count the one-time codes that were sent to phone numbers, and how many were entered.
     Codes {
         #[command(flatten)]
         common: OutputOptions,
     },
-    /// Show how the relay is: people, files, disk, and what needs attention.
+    /// Show the relay's status: accounts, files, disk space, and anything that needs attention.
     Status {
         #[command(flatten)]
         common: OutputOptions,
     },
-    /// Show what administrators have changed.
+    /// Show the audit log of changes that administrators have made.
     Log {
         /// Maximum number of entries.
         #[arg(long, value_name = "N", default_value_t = 100)]
@@ -109,10 +106,10 @@ enum Command {
         #[command(flatten)]
         common: OutputOptions,
     },
-    /// Show the settings in force, or apply changes of them.
+    /// Show the current settings, or reload them.
     #[command(subcommand)]
     Config(configuration::ConfigCommand),
-    /// Make, list or withdraw tokens for administration over the network.
+    /// Create, list or withdraw tokens for administration over the network.
     #[command(subcommand)]
     Tokens(tokens::TokensCommand),
     /// List or replace the relay's own keys.
@@ -121,28 +118,28 @@ enum Command {
     /// List, show, suspend or delete accounts. Release a name, or shut a device out.
     #[command(subcommand, visible_alias = "users")]
     Accounts(accounts::AccountsCommand),
-    /// List, add, change or import the people of your organisation.
+    /// List, add, change or import the people in your organisation.
     #[command(subcommand)]
     People(people::PeopleCommand),
     /// List, create or change teams, which groups can follow.
     #[command(subcommand)]
     Teams(teams::TeamsCommand),
-    /// List how much people keep in files. Delete files, or refuse them for ever.
+    /// List file storage usage, delete files, or permanently refuse them.
     #[command(subcommand)]
     Media(media::MediaCommand),
-    /// Make, check or restore a backup.
+    /// Create, verify or restore a backup.
     #[command(subcommand)]
     Backup(backup::BackupCommand),
-    /// Move the store to PostgreSQL, or back to SQLite. The relay must not run.
+    /// Move the store to PostgreSQL, or back to SQLite. The relay must be stopped.
     Migrate(migrate::MigrateArgs),
     /// List other relays, allow or deny them, or diagnose a connection.
     #[command(subcommand)]
     Peers(peers::PeersCommand),
-    /// List the rooms of this relay, and show whether relays disagree about one. Close a room.
+    /// List the rooms (chats) on this relay, show whether relays disagree about a room, or close a room.
     #[command(subcommand)]
     Rooms(rooms::RoomsCommand),
-    /// Show how other relays can reach this one: which addresses they have tried, and the circuits.
-    /// The relay must run.
+    /// Show how other relays can reach this one: the addresses that they have tried, and the circuits. The relay must be
+    /// running.
     Reach {
         #[command(flatten)]
         options: Options,
@@ -150,12 +147,12 @@ enum Command {
         #[arg(long)]
         json: bool,
     },
-    /// Print the relay's metrics in the Prometheus text format. The relay must run.
+    /// Print the relay's metrics in the Prometheus text format. The relay must be running.
     Metrics {
         #[command(flatten)]
         options: Options,
     },
-    /// Print a file for the shell, so that Tab completes commands and options.
+    /// Print a shell completion script, so that Tab completes commands and options.
     Completions(generated::CompletionsArgs),
     /// Write man pages, one for each command.
     Man(generated::ManArgs),

@@ -14,26 +14,26 @@ use crate::api::notices::{NewNotice, NoticeSummary, ReportSummary};
 
 #[derive(Debug, Subcommand)]
 pub(super) enum NoticesCommand {
-    /// Tell everybody something, or one person. Each device shows it once.
+    /// Send a notice to everyone, or to one person. Each device shows it once.
     Send {
         /// The text.
         #[arg(value_name = "TEXT")]
         text: String,
-        /// Only this account: its name, its alias or its id.
+        /// Send the notice only to the account with this name, address or id.
         #[arg(long, value_name = "NAME")]
         to: Option<String>,
-        /// Number of days in which people get it.
+        /// Number of days for which the notice is delivered.
         #[arg(long, value_name = "N", default_value_t = 7, value_parser = clap::value_parser!(u32).range(1..=365))]
         days: u32,
         #[command(flatten)]
         common: OutputOptions,
     },
-    /// List the notices that people still get.
+    /// List the active notices.
     List {
         #[command(flatten)]
         common: OutputOptions,
     },
-    /// Withdraw a notice, so that nobody else gets it.
+    /// Withdraw a notice, so that no one else receives it.
     Withdraw {
         /// The number of the notice.
         #[arg(value_name = "NUMBER")]
@@ -45,9 +45,9 @@ pub(super) enum NoticesCommand {
 
 #[derive(Debug, Subcommand)]
 pub(super) enum ReportsCommand {
-    /// List the reports that are open.
+    /// List the open reports.
     List {
-        /// List closed ones, too.
+        /// Include closed reports.
         #[arg(long)]
         closed: bool,
         #[command(flatten)]
@@ -79,7 +79,11 @@ pub(super) async fn notices(command: NoticesCommand) -> anyhow::Result<ExitCode>
             let made: NoticeSummary = access::call(&common, Method::POST, "/notices", &new).await?;
             common.print(&made, |made| {
                 let who = made.to.as_deref().unwrap_or("everybody");
-                format!("{who} gets notice {}: devices that are connected within an hour, the others when they connect", made.id)
+                format!(
+                    "{who} gets notice {}: connected devices within an hour, and other devices when they \
+                     connect",
+                    made.id
+                )
             })
         }
         NoticesCommand::List { common } => {
@@ -95,14 +99,14 @@ pub(super) async fn notices(command: NoticesCommand) -> anyhow::Result<ExitCode>
                     )
                 };
                 match found.as_slice() {
-                    [] => "there is no notice".to_owned(),
+                    [] => "there are no notices".to_owned(),
                     found => found.iter().map(line).collect::<Vec<_>>().join("\n"),
                 }
             })
         }
         NoticesCommand::Withdraw { id, common } => {
             access::call::<()>(&common, Method::DELETE, &format!("/notices/{id}"), &()).await?;
-            common.print(&(), |()| format!("nobody else gets notice {id}"))
+            common.print(&(), |()| format!("notice {id} will no longer be delivered"))
         }
     }
 }
@@ -114,7 +118,7 @@ pub(super) async fn reports(command: ReportsCommand) -> anyhow::Result<ExitCode>
             let path = format!("/reports?closed={closed}");
             let found: Vec<ReportSummary> = access::get(&common, &path).await?;
             common.print(&found, |found| match found.as_slice() {
-                [] => "there is no report".to_owned(),
+                [] => "there are no reports".to_owned(),
                 found => found.iter().map(head).collect::<Vec<_>>().join("\n"),
             })
         }
@@ -144,7 +148,9 @@ fn format_text(report: &ReportSummary) -> String {
         // Writing to a `String` cannot fail.
         let _ = write!(text, "\n  {}  {}", utc(message.at.0), message.text.replace('\n', "\n    "));
     }
-    text.push_str("\nNothing proves that these messages are genuine: the relay cannot read any.");
+    text.push_str(
+        "\nThere is no proof that these messages are genuine, because the relay cannot read messages.",
+    );
     text
 }
 

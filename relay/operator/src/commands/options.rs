@@ -18,7 +18,7 @@ pub struct Options {
     /// variables and flags.
     #[arg(long, value_name = "FILE", env = "POSTHOUSE_CONFIG")]
     pub(super) config: Option<PathBuf>,
-    /// The relay's domain [default: that of the data folder].
+    /// The relay's domain [default: the domain stored in the data folder].
     #[arg(long)]
     domain: Option<String>,
     /// The folder for keys and the store.
@@ -36,7 +36,7 @@ pub struct Options {
     /// Who may register: open, invite, code, sign-in or closed.
     #[arg(long, value_name = "WHO")]
     registration: Option<String>,
-    /// The format of the log: text or json.
+    /// The log format: text or json.
     #[arg(long, value_name = "FORMAT")]
     log_format: Option<String>,
 }

@@ -13,9 +13,9 @@ use crate::api::people::{HeldDecision, PersonChange, PersonSummary};
 
 #[derive(Debug, Subcommand)]
 pub(super) enum PeopleCommand {
-    /// List the people: name, sign-in, teams, and whether they have registered.
+    /// List the people with their name, sign-in and teams, and whether they have registered.
     List {
-        /// Only people with this text in a name or their sign-in.
+        /// Only people whose name or sign-in contains this text.
         #[arg(value_name = "SEARCH")]
         search: Option<String>,
         #[command(flatten)]
@@ -25,29 +25,29 @@ pub(super) enum PeopleCommand {
     Add {
         #[command(flatten)]
         details: Details,
-        /// A team that they join. It is created if it is missing. Can be repeated.
+        /// A team that the person joins. It is created if it does not exist. Can be repeated.
         #[arg(long = "team", value_name = "TEAM")]
         teams: Vec<String>,
         #[command(flatten)]
         who: Who,
     },
-    /// Change what the relay knows about a person.
+    /// Change a person's details.
     #[command(group = ArgGroup::new("change").required(true).multiple(true)
         .args(["full_name", "sign_in", "listed", "guest_days", "alias"]))]
     Set {
         #[command(flatten)]
         details: Details,
-        /// Another name before the @, while they have no account.
+        /// A new name before the @. Possible only while the person has no account.
         #[arg(long, value_name = "NEW")]
         alias: Option<String>,
         #[command(flatten)]
         who: Who,
     },
-    /// Print a new invitation for a person who has no account. Their earlier one ends.
+    /// Print a new invitation for a person who has no account, and cancel their previous invitation.
     Invite(Who),
-    /// Remove a person who has no account. Their name is free, and their invitation ends.
+    /// Remove a person who has no account. This frees their name and cancels their invitation.
     Remove(Who),
-    /// List the deactivations that are held because the provider has sent too many, or decide on them.
+    /// List, confirm or discard the deactivations that are on hold because the identity provider sent too many.
     Held {
         /// Suspend all these accounts.
         #[arg(long, conflicts_with = "discard")]
@@ -58,13 +58,13 @@ pub(super) enum PeopleCommand {
         #[command(flatten)]
         common: OutputOptions,
     },
-    /// Add the people and teams of a spreadsheet, and make their invitations. Without --yes, this is a preview.
+    /// Import people and teams from a spreadsheet, and create their invitations. Without --yes, only a preview is shown.
     Import(ImportArgs),
 }
 
 #[derive(Debug, Args)]
 pub(super) struct Who {
-    /// The person: their alias, or its part before the @.
+    /// The person's address, or the part before the @.
     #[arg(value_name = "NAME")]
     name: String,
     #[command(flatten)]
@@ -76,13 +76,14 @@ pub(super) struct Details {
     /// The name that colleagues see.
     #[arg(long, value_name = "TEXT")]
     full_name: Option<String>,
-    /// Their name at the provider, or the address to which their code is sent. Empty for none.
+    /// The person's user name at the identity provider, or the e-mail address or phone number to which their code is sent.
+    /// Empty for none.
     #[arg(long, value_name = "TEXT")]
     sign_in: Option<String>,
-    /// Whether the directory shows them. If not, they leave the team everybody and its groups.
+    /// Whether the directory lists the person. An unlisted person leaves the team `everybody` and its groups.
     #[arg(long, value_name = "BOOL")]
     listed: Option<bool>,
-    /// Days from now for which they stay as a guest. With 0 they are no guest.
+    /// Days of guest access, counted from now. 0 means that the person is not a guest.
     #[arg(long, value_name = "N")]
     guest_days: Option<u32>,
 }
@@ -99,7 +100,7 @@ pub(super) async fn run(command: PeopleCommand) -> anyhow::Result<ExitCode> {
         PeopleCommand::List { search, common } => {
             let path = format!("/people?search={}", access::encoded(&search.unwrap_or_default()));
             let found: Vec<PersonSummary> = access::get(&common, &path).await?;
-            let empty = "nobody was found; `posthouse-relay people add` and `people import` add people";
+            let empty = "no one was found; add people with `posthouse-relay people add` or `people import`";
             common.print(&found, |found| listing::people(found, empty))?;
             listing::note_directory(&common).await
         }
@@ -112,7 +113,8 @@ pub(super) async fn run(command: PeopleCommand) -> anyhow::Result<ExitCode> {
         PeopleCommand::Set { details, alias, who } => {
             let note = match details.listed == Some(false) || details.guest_days > Some(0) {
                 true => {
-                    "\nThey are not in the team everybody, and leave the groups that they have joined with it."
+                    "\nThey are not in the team everybody, and will leave the groups that they joined \
+                     through that team."
                 }
                 false => "",
             };
@@ -159,9 +161,9 @@ async fn held(common: &OutputOptions, decision: Option<HeldDecision>) -> anyhow:
         _ if people.is_empty() => "",
         Some(HeldDecision { confirm: true }) => "\nTheir accounts are suspended.",
         Some(HeldDecision { confirm: false }) => {
-            "\nThey stay active. Correct the provider, or it may deactivate them again."
+            "\nThey stay active. Correct the identity provider's data, or it may deactivate them again."
         }
-        None => "\nTheir accounts still work. --confirm suspends them all, and --discard keeps them.",
+        None => "\nTheir accounts still work. --confirm suspends them all, and --discard keeps them active.",
     };
-    common.print(&people, |people| listing::people(people, "no deactivation is held") + end)
+    common.print(&people, |people| listing::people(people, "no deactivations are on hold") + end)
 }

@@ -16,7 +16,7 @@ const HEAD: &str = "# Command reference
 
 <!-- Generated from the definitions of the commands in relay/operator/src/commands. -->
 
-All commands of `posthouse-relay`. `posthouse-relay COMMAND --help` shows the same.
+This page lists all `posthouse-relay` commands. `posthouse-relay COMMAND --help` shows the same information.
 
 | command | purpose |
 | --- | --- |
@@ -24,7 +24,7 @@ All commands of `posthouse-relay`. `posthouse-relay COMMAND --help` shows the sa
 
 const COMMON: &str = "## Common options
 
-Commands with `[OPTIONS]` in their usage take these. They override the environment and the
+Commands with `[OPTIONS]` in their usage line accept these options. The options override environment variables and the
 [configuration file](configuration-reference.md).
 ";
 

@@ -14,31 +14,31 @@ use crate::rooms::RoomSummary;
 
 #[derive(Debug, Subcommand)]
 pub(super) enum RoomsCommand {
-    /// List the rooms: kind, epoch, hub, and whether relays disagree.
+    /// List the rooms (chats) with their kind, epoch and hub, and whether relays disagree. The hub is the relay that orders a
+    /// room's changes.
     List {
         #[command(flatten)]
         common: OutputOptions,
     },
-    /// Show a room: the relays that take part, and those that reached an epoch by a different
-    /// commit.
+    /// Show a room: the participating relays, and any relays that reached an epoch by a different commit.
     Show {
-        /// The room's id, or the start of it.
+        /// The room id, or a prefix of it.
         #[arg(value_name = "ROOM")]
         room: String,
         #[command(flatten)]
         common: OutputOptions,
     },
-    /// Close a room: the users of this relay neither send nor get messages in it.
+    /// Close a room, so that this relay's users can neither send nor receive messages in it.
     Close {
-        /// The room's id, or the start of it.
+        /// The room id, or a prefix of it.
         #[arg(value_name = "ROOM", value_parser = NonEmptyStringValueParser::new())]
         room: String,
         #[command(flatten)]
         common: OutputOptions,
     },
-    /// Open a closed room again.
+    /// Reopen a closed room.
     Open {
-        /// The room's id, or the start of it.
+        /// The room id, or a prefix of it.
         #[arg(value_name = "ROOM", value_parser = NonEmptyStringValueParser::new())]
         room: String,
         #[command(flatten)]
@@ -74,7 +74,7 @@ fn one<'a>(all: &'a [RoomSummary], id: &str) -> anyhow::Result<&'a RoomSummary> 
     match (found.next(), found.next()) {
         (Some(room), None) => Ok(room),
         (None, _) => {
-            anyhow::bail!("no room id starts with {id}; `posthouse-relay rooms list` lists all")
+            anyhow::bail!("no room id starts with {id}; `posthouse-relay rooms list` lists them")
         }
         (Some(_), Some(_)) => anyhow::bail!("more than one room id starts with {id}; type more of it"),
     }
@@ -83,7 +83,7 @@ fn one<'a>(all: &'a [RoomSummary], id: &str) -> anyhow::Result<&'a RoomSummary> 
 /// Formats the rooms as a table, one line each.
 fn table(all: &[RoomSummary]) -> String {
     if all.is_empty() {
-        return "this relay takes part in no room yet".to_owned();
+        return "this relay has no rooms yet".to_owned();
     }
     let line = |room: &RoomSummary| {
         let trouble = match room.forks.as_slice() {
@@ -119,7 +119,7 @@ fn format_text(room: &RoomSummary) -> String {
     for fork in &room.forks {
         let proof = match fork.proven {
             true => "the hub has signed both commits, and both decisions are stored",
-            false => "it has shown no decision of the hub for its commit",
+            false => "that relay has not shown a hub decision for its commit",
         };
         let _ = write!(
             text,
@@ -133,8 +133,8 @@ fn format_text(room: &RoomSummary) -> String {
     if !room.forks.is_empty() {
         let _ = write!(
             text,
-            "\nask the operators of {} and of the relays above whose store was restored from a copy or \
-             changed; the members continue in a new room",
+            "\nask the operators of {} and of the relays above whether their store was restored from a \
+             copy or modified; the members continue in a new room",
             room.hub
         );
     }

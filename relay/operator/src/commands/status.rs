@@ -40,8 +40,8 @@ pub(super) async fn status(common: &OutputOptions) -> anyhow::Result<ExitCode> {
 fn format_text(report: &StatusReport) -> String {
     let known = &report.statistics;
     let state = match known.connected {
-        Some(connected) => format!("runs, {connected} devices are connected"),
-        None => "does not run".to_owned(),
+        Some(connected) => format!("running, {connected} devices are connected"),
+        None => "not running".to_owned(),
     };
     let mut text = format!(
         "{}  {state}\n  accounts  {} ({} suspended)\n  active    {} since yesterday, {} in 7 days, {} in 30 days\n  \
@@ -62,7 +62,7 @@ fn format_text(report: &StatusReport) -> String {
         known.last_backup.map_or_else(|| "none by `backup create`".to_owned(), utc),
     );
     if report.isolated {
-        text.push_str("\n  peers     none is allowed; `peers allow DOMAIN` allows one");
+        text.push_str("\n  peers     no other relay is allowed; `peers allow DOMAIN` allows one");
     }
     // Writing to a `String` cannot fail.
     for alarm in &report.alarms {
@@ -89,7 +89,7 @@ pub(super) async fn log(common: &OutputOptions, limit: u32) -> anyhow::Result<Ex
             format!("{}  {:12}  {}{detail}{outcome}", utc(entry.at), entry.who, entry.request)
         };
         match found.as_slice() {
-            [] => "nothing was changed yet".to_owned(),
+            [] => "no changes have been recorded yet".to_owned(),
             found => found.iter().rev().map(line).collect::<Vec<_>>().join("\n"),
         }
     })

@@ -15,16 +15,16 @@ use crate::api::teams::{TeamChange, TeamSummary};
 
 #[derive(Debug, Subcommand)]
 pub(super) enum TeamsCommand {
-    /// List the teams with the number of their people.
+    /// List the teams and their member counts.
     List {
         #[command(flatten)]
         common: OutputOptions,
     },
-    /// List the people of a team.
+    /// List a team's members.
     Show(Which),
-    /// Create a team without people.
+    /// Create an empty team.
     Create(Which),
-    /// Rename a team. Groups go on following it.
+    /// Rename a team. Groups that follow it continue to do so.
     Rename {
         #[command(flatten)]
         which: Which,
@@ -34,9 +34,9 @@ pub(super) enum TeamsCommand {
     },
     /// Delete a team. Groups that follow it keep their members.
     Delete(Which),
-    /// Add people to a team, and so to the groups that follow it.
+    /// Add people to a team, which also adds them to the groups that follow it.
     Add(Members),
-    /// Remove people from a team, and so from the groups that they have joined with it.
+    /// Remove people from a team, which also removes them from the groups that they joined through it.
     Remove(Members),
 }
 
@@ -53,7 +53,7 @@ pub(super) struct Which {
 pub(super) struct Members {
     #[command(flatten)]
     which: Which,
-    /// One or more people: their aliases, or the parts before the @.
+    /// One or more people, given by their address or by the part before the @.
     #[arg(value_name = "NAME", required = true)]
     names: Vec<String>,
 }
@@ -70,7 +70,7 @@ pub(super) async fn run(command: TeamsCommand) -> anyhow::Result<ExitCode> {
         TeamsCommand::Show(which) => {
             let path = format!("/people?team={}", which.id().await?);
             let people: Vec<PersonSummary> = access::get(&which.common, &path).await?;
-            let empty = "nobody is in this team; `posthouse-relay teams add` adds people";
+            let empty = "this team is empty; `posthouse-relay teams add` adds people";
             which.common.print(&people, |people| listing::people(people, empty))
         }
         TeamsCommand::Create(Which { team, common }) => {
@@ -98,13 +98,14 @@ impl Which {
         let wanted = names::cleaned(&self.team).to_lowercase();
         anyhow::ensure!(
             wanted != EVERYBODY,
-            "the team {EVERYBODY} always has all listed people; see `posthouse-relay people list`"
+            "the team {EVERYBODY} always contains all listed people; see `posthouse-relay people list`"
         );
         let all: Vec<TeamSummary> = access::get(&self.common, "/teams").await?;
         let found = all.into_iter().find(|team| team.name.to_lowercase() == wanted).map(|team| team.id);
         found.with_context(|| {
             format!(
-                "there is no team {}; `posthouse-relay teams list` lists all, and `teams create` makes one",
+                "there is no team {}; `posthouse-relay teams list` lists the teams, and `teams create` \
+                 creates one",
                 self.team
             )
         })
@@ -129,7 +130,7 @@ async fn send(
 
 fn table(all: &[TeamSummary]) -> String {
     if all.is_empty() {
-        return format!("there is no team but {EVERYBODY}; `posthouse-relay teams create` makes one");
+        return format!("the only team is {EVERYBODY}; `posthouse-relay teams create` creates another");
     }
     let row = |team: &TeamSummary| {
         let source = if team.scim { "from SCIM, which can overwrite your changes" } else { "" };

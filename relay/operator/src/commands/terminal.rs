@@ -48,7 +48,7 @@ pub(super) fn confirm(what: &str, word: &str) -> anyhow::Result<()> {
         "{what}\nThis cannot be undone: confirm it with --yes if there is no terminal"
     );
     let mut out = std::io::stderr();
-    write!(out, "{}\nType {word} to go on: ", printable::lines(what))?;
+    write!(out, "{}\nType {word} to continue: ", printable::lines(what))?;
     out.flush()?;
     let mut typed = String::new();
     std::io::stdin().lock().read_line(&mut typed)?;

@@ -14,15 +14,15 @@ use crate::api::tokens::{NewToken, NewTokenRequest, Scope, TokenSummary};
 
 #[derive(Debug, Subcommand)]
 pub(super) enum TokensCommand {
-    /// Make a token for the port `admin.listen`, and print it.
+    /// Create and print a token for the admin page and API at `admin.listen`.
     Create {
-        /// A name for `log`: who or what uses the token.
+        /// A name for the audit log (`log`) that says who or what uses the token.
         #[arg(value_name = "NAME")]
         name: String,
         /// What the token permits.
         #[arg(long, value_enum, default_value_t = Scope::Read)]
         scope: Scope,
-        /// Number of days until it expires. Without it, it is valid until it is withdrawn.
+        /// Number of days until the token expires. If omitted, the token is valid until it is withdrawn.
         #[arg(long, value_name = "N", value_parser = clap::value_parser!(u32).range(1..=3650))]
         expires_days: Option<u32>,
         #[command(flatten)]
@@ -62,14 +62,14 @@ pub(super) async fn run(command: TokensCommand) -> anyhow::Result<ExitCode> {
         TokensCommand::Withdraw { name, common } => {
             let path = path("tokens", &name);
             access::call::<()>(&common, Method::DELETE, &path, &()).await?;
-            common.print(&(), |()| format!("the token {name} is not valid any more"))
+            common.print(&(), |()| format!("the token {name} is no longer valid"))
         }
     }
 }
 
 fn table(all: &[TokenSummary]) -> String {
     if all.is_empty() {
-        return "there is no token; `posthouse-relay tokens create NAME` makes one".to_owned();
+        return "there are no tokens; `posthouse-relay tokens create NAME` creates one".to_owned();
     }
     let width = all.iter().map(|token| token.name.chars().count()).max().unwrap_or_default();
     let line = |token: &TokenSummary| {

@@ -24,14 +24,14 @@ const PATIENCE: Duration = Duration::from_secs(180);
 pub enum ControlError {
     /// No relay runs on the data folder.
     #[error(
-        "no relay runs on {}: start it with `posthouse-relay serve`, or name the folder of the running one \
-         with --data or --config",
+        "no relay is running on {}: start it with `posthouse-relay serve`, or specify the running relay's \
+         data folder with --data or --config",
         .0.display()
     )]
     NotRunning(PathBuf),
     /// The socket belongs to another user.
     #[error(
-        "the control socket {} is not for this user: run the command as the user that runs the relay",
+        "this user cannot access the control socket {}: run the command as the user that runs the relay",
         .0.display()
     )]
     NotPermitted(PathBuf),
@@ -153,7 +153,8 @@ impl ControlClient {
 
     /// Returns the error for an answer of an unexpected form.
     pub(super) fn undecodable(&self, error: &serde_json::Error) -> ControlError {
-        let hint = "the relay may have another version than this program: restart it after an upgrade";
+        let hint = "the running relay may be a different version from this program: restart the relay after an \
+             upgrade";
         ControlError::Broken { path: self.path.clone(), why: format!("{error}; {hint}") }
     }
 

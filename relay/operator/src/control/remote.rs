@@ -95,7 +95,7 @@ fn routes() -> OpenApiRouter<Administration> {
     OpenApiRouter::default().routes(routes!(own_token))
 }
 
-/// Shows the token of this request: its name, and what it permits.
+/// Shows the name and scope of the token used for this request.
 #[utoipa::path(
     get, path = "/token", operation_id = "showOwnToken",
     responses((status = 200, description = "The token.", body = TokenSummary))
@@ -107,9 +107,9 @@ async fn own_token(Extension(token): Extension<TokenSummary>) -> Json<TokenSumma
 fn complete(mut document: OpenApi) -> OpenApi {
     let mut info = Info::new("Administration of a Posthouse relay", env!("CARGO_PKG_VERSION"));
     info.description = Some(
-        "Each request needs a token of `posthouse-relay tokens create` as `Authorization: Bearer TOKEN`. A token with \
-         the scope `read` may only send GET requests, and cannot export an account. An error has its reason in \
-         `error`. Times are milliseconds since 1970."
+        "Each request needs a token from `posthouse-relay tokens create`, sent as `Authorization: Bearer \
+         TOKEN`. A token with the `read` scope may only send GET requests, and cannot export an account. \
+         An error response gives its reason in `error`. Times are in milliseconds since 1970."
             .into(),
     );
     document.info = info;
@@ -166,7 +166,7 @@ async fn permit(
 ) -> Result<TokenSummary, ControlFailure> {
     let unauthorized = |why: &str| ControlFailure::denied(StatusCode::UNAUTHORIZED, why);
     let token = token.ok_or_else(|| {
-        unauthorized("send a token of `posthouse-relay tokens create` as `Authorization: Bearer TOKEN`")
+        unauthorized("send a token from `posthouse-relay tokens create` as `Authorization: Bearer TOKEN`")
     })?;
     let found = admin.store.admin_token(sha256(token.as_bytes())).await;
     let Some(token) = found.map_err(ControlFailure::failed)? else {
@@ -175,7 +175,7 @@ async fn permit(
     };
     if token.expires.is_some_and(|end| end <= (admin.clock)()) {
         return Err(unauthorized(
-            "the token has expired: make another one with `posthouse-relay tokens create`",
+            "the token has expired: create a new one with `posthouse-relay tokens create`",
         ));
     }
     let token = TokenSummary::from(token);
@@ -183,10 +183,10 @@ async fn permit(
         (Scope::Scim, Scope::Scim)
         | (Scope::Read | Scope::Write, Scope::Read)
         | (Scope::Write, Scope::Write) => return Ok(token),
-        (Scope::Scim, _) => "this token is only for SCIM; make one with `--scope read` or `--scope write`",
-        (_, Scope::Scim) => "this token is not for SCIM; make one with `--scope scim`",
+        (Scope::Scim, _) => "this token is only for SCIM; create one with `--scope read` or `--scope write`",
+        (_, Scope::Scim) => "this token is not for SCIM; create one with `--scope scim`",
         (Scope::Read, Scope::Write) => {
-            "this token may neither change nor export anything; make one with `--scope write`"
+            "this token cannot change or export anything; create one with `--scope write`"
         }
     };
     Err(ControlFailure::denied(StatusCode::FORBIDDEN, why))

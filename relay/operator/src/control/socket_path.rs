@@ -43,7 +43,9 @@ fn through(folder: &File) -> io::Result<PathBuf> {
 
 #[cfg(not(target_os = "linux"))]
 fn through(_: &File) -> io::Result<PathBuf> {
-    let why =
-        format!("the path of a socket can have at most {MAX_PATH} bytes here; choose a shorter data folder");
+    let why = format!(
+        "a socket path can have at most {MAX_PATH} bytes on this system; choose a data folder with a \
+             shorter path"
+    );
     Err(io::Error::new(io::ErrorKind::InvalidInput, why))
 }

@@ -39,27 +39,27 @@ fn refused(own: &Domain, other: &Domain, rule: PeerRule) -> String {
         }
         PeerRule::UnknownDomain => format!(
             "{other} cannot find or verify the manifest of this relay: open \
-             https://{own}/.well-known/posthouse/manifest from elsewhere, and ask its operator to run \
-             `posthouse-relay peers doctor {own}`"
+             https://{own}/.well-known/posthouse/manifest from another network, and ask its operator to \
+             run `posthouse-relay peers doctor {own}`"
         ),
         PeerRule::ManifestSignature | PeerRule::ManifestChain | PeerRule::Equivocation => format!(
             "one of the two relays does not accept the other's manifest: if a data folder was lost or \
-             copied, tell the other operator, who can accept the new one with `posthouse-relay peers repin \
-             {own}` (here: {other})"
+             copied, tell the other operator, who can accept the new manifest with `posthouse-relay peers \
+             repin {own}` (to accept theirs, repin {other} here)"
         ),
         PeerRule::NotANode => format!(
             "the manifest of {other} does not list the node that answers: its operator should check whether \
              an old process or another relay uses its port"
         ),
         PeerRule::CutOff | PeerRule::TooFast | PeerRule::TooManyStreams => format!(
-            "this relay has exceeded the limits of {other}, which accepts it again after a time; its log \
-             names the broken rule"
+            "this relay has exceeded the limits of {other}, which will accept it again after a while; the \
+             log of {other} names the broken rule"
         ),
         PeerRule::Unavailable => {
             format!("{other} is overloaded or its store has failed: try again later, and tell its operator")
         }
         _ => format!(
-            "one of the two programs has an error: compare their versions, and tell the operator of {other}"
+            "one of the two relays has a bug: compare their versions, and tell the operator of {other}"
         ),
     }
 }
@@ -67,12 +67,14 @@ fn refused(own: &Domain, other: &Domain, rule: PeerRule) -> String {
 /// Returns the advice for a manifest that could not be fetched.
 pub(super) fn fetch(other: &Domain, by_override: bool, why: &str) -> String {
     let whose = if by_override {
-        "the overrides file names this URL: correct it, or start the server there".to_owned()
+        "this URL comes from the overrides file: correct it, or start the server at that URL".to_owned()
     } else {
         format!("its operator should forward HTTPS for {other} on port 443 to its relay")
     };
     if why.contains("certificate") {
-        return format!("the certificate at {other} is invalid: its operator should renew it, for this name");
+        return format!(
+            "the certificate of {other} is invalid: its operator should renew the certificate for this name"
+        );
     }
     whose
 }

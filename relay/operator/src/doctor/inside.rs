@@ -55,7 +55,9 @@ fn relay(own: &Domain, obstacles: &[Obstacle], probe: &ProbeReport) -> Check {
     let met = matches!(probe.hello, Some(Ok(_)));
     match (obstacles.iter().find(|obstacle| obstacle.is_refusal() && !met), obstacles.first()) {
         (Some(cause), _) => Check::wrong("relay", cause.to_string(), cause.remedy()),
-        (None, Some(other)) => Check::ok("relay", format!("{own} runs, but {other}; {}", other.remedy())),
+        (None, Some(other)) => {
+            Check::ok("relay", format!("{own} is running, but {other}; {}", other.remedy()))
+        }
         (None, None) => Check::ok("relay", format!("{own} runs")),
     }
 }
@@ -85,30 +87,32 @@ fn canary(other: &Domain, status: CanaryStatus) -> Check {
     let log = format!("the operator of {other} should check its log and its disk");
     match status {
         CanaryStatus::Answered { answered_ms } => {
-            Check::ok("canary", format!("a message was sent there and back in {answered_ms} ms"))
+            Check::ok("canary", format!("a test message made the round trip in {answered_ms} ms"))
         }
         CanaryStatus::Stored { stored_ms } => Check::wrong(
             "canary",
-            format!("it was stored there after {stored_ms} ms, but its answer has not come back"),
+            format!("the test message was stored there after {stored_ms} ms, but no reply has arrived"),
             format!(
-                "the way back is broken: ask the operator of {other} to run `posthouse-relay peers doctor` \
-                 for this relay"
+                "the return path is broken: ask the operator of {other} to run `posthouse-relay peers \
+                 doctor` for this relay"
             ),
         ),
         CanaryStatus::Waiting { since: Millis(_) } => Check::wrong(
             "canary",
             format!(
-                "{other} says hello, but has acknowledged nothing within {} s: it does not store what it \
-                 receives",
+                "{other} completes the handshake, but has acknowledged nothing within {} s: it is not \
+                 storing what it receives",
                 CANARY_PATIENCE.as_secs()
             ),
             log,
         ),
         CanaryStatus::Refused { reason, detail } => Check::wrong(
             "canary",
-            format!("{other} refused it ({reason}: {detail}); messages may arrive nevertheless"),
-            "an older relay does not support canaries: its operator should upgrade. If there were too many, \
-             wait a minute",
+            format!(
+                "{other} refused the test message ({reason}: {detail}); ordinary messages may still arrive"
+            ),
+            "older relays do not support test messages (canaries), so its operator should upgrade. If too \
+             many test messages were sent, wait a minute",
         ),
     }
 }
@@ -128,23 +132,23 @@ async fn backlog(
         .filter(|lane| lane.origin == *other)
         .map(|lane| {
             let ago = reports.now.0.saturating_sub(lane.last.0) / SECOND_MS;
-            format!("{} items came on the {} lane, the last {ago} s ago", lane.items, lane.class)
+            format!("{} items arrived on the {} lane, most recently {ago} s ago", lane.items, lane.class)
         })
         .collect();
     let came = if came.is_empty() { "nothing was ever received from it".to_owned() } else { came.join(", ") };
-    let Some(age) = age else { return Ok(Check::ok("backlog", format!("nothing waits for it; {came}"))) };
-    let found = format!("{waiting} items wait for it, the oldest for {} s; {came}", age / SECOND_MS);
+    let Some(age) = age else { return Ok(Check::ok("backlog", format!("nothing is queued for it; {came}"))) };
+    let found = format!("{waiting} items are queued for it, the oldest for {} s; {came}", age / SECOND_MS);
     if age < STUCK_MS {
         return Ok(Check::ok("backlog", found));
     }
     let error =
         federation.peers().into_iter().find(|peer| peer.domain == *other).and_then(|peer| peer.last_error);
     let remedy = match error {
-        Some(error) => format!("the items are sent when this is solved: {error}"),
+        Some(error) => format!("the items will be sent once this is fixed: {error}"),
         // None of its connections has failed yet, or it accepts connections but no items.
         None => format!(
-            "the items are sent when the problems above are solved; if there are none, the log of {other} should \
-             say why it accepts nothing"
+            "the items will be sent once the problems above are fixed; if there are none, the log of \
+             {other} should say why it accepts nothing"
         ),
     };
     Ok(Check::wrong("backlog", found, remedy))

@@ -16,7 +16,7 @@ use crate::peers::stopped;
 
 /// Diagnoses the connection to `other` while the relay is stopped.
 pub async fn outside(settings: &Settings, other: &Domain, now: Millis) -> Report {
-    let not_running = format!("no relay runs on {}", settings.data.display());
+    let not_running = format!("no relay is running on {}", settings.data.display());
     let start = "start it with `posthouse-relay serve`, then run this again: only a running relay can do \
                  the other checks";
     let mut checks = vec![Check::wrong("relay", not_running, start)];

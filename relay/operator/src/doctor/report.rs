@@ -61,7 +61,7 @@ pub struct Report {
     pub healthy: bool,
     /// The checks. A cause comes before its consequences.
     pub checks: Vec<Check>,
-    /// The first problem and what to do. The later ones may be its consequences.
+    /// The first problem and how to fix it. Later problems may be consequences of the first.
     pub first: Option<Check>,
 }
 

@@ -45,8 +45,11 @@ pub(super) fn conduct(other: &Domain, conduct: Option<&ConductStatus>) -> Check 
         }
         Treatment::CutOff(_) => Check::wrong(
             "conduct",
-            format!("this relay has cut off {other} for a time, because it broke rules: {broken}"),
-            format!("tell its operator which rules; `posthouse-relay peers pardon {other}` ends this now"),
+            format!("this relay has cut off {other} temporarily, because it broke rules: {broken}"),
+            format!(
+                "tell its operator which rules were broken; `posthouse-relay peers pardon {other}` lifts \
+                 the penalty immediately"
+            ),
         ),
     }
 }
@@ -107,7 +110,7 @@ pub(super) fn manifest(other: &Domain, look_up: &LookUp) -> Check {
             fault.to_string(),
             format!(
                 "its operator should check what is served instead of its manifest; do not repin {other} \
-                 before that"
+                 until then"
             ),
         ),
         Ok(Ok(seq)) => Check::ok("manifest", format!("number {seq} is served, and its signature is valid")),
@@ -117,13 +120,13 @@ pub(super) fn manifest(other: &Domain, look_up: &LookUp) -> Check {
 /// Checks whether the served manifest follows the pinned one, and lists valid nodes.
 pub(super) fn trust(other: &Domain, probe: &ProbeReport) -> Check {
     let ask = format!(
-        "ask the operator of {other}, by another way than through that relay, which manifest is right; then \
-         run `posthouse-relay peers repin {other}`"
+        "ask the operator of {other} which manifest is correct, using a channel other than that relay; \
+         then run `posthouse-relay peers repin {other}`"
     );
     match &probe.followed {
         _ if probe.frozen => {
-            let found =
-                "two different manifests with one position exist (equivocation): newer ones are not accepted";
+            let found = "two different manifests have the same number (equivocation): newer manifests are not \
+                 accepted";
             return Check::wrong("trust", found, ask);
         }
         Some(Err(PeerError::Unknown { why, .. })) => return Check::wrong("trust", why.clone(), ask),
@@ -158,7 +161,7 @@ pub(super) fn trust(other: &Domain, probe: &ProbeReport) -> Check {
 pub(super) fn clock(other: &Domain, probe: &ProbeReport) -> Check {
     let limit = MAX_CLOCK_SKEW_MS / 1000;
     let remedy = format!(
-        "set the clock that is wrong, preferably by NTP: that of this machine, or that of {other}; if they \
+        "set the clock that is wrong, on this machine or at {other}, preferably by NTP; if the clocks \
          differ by more than {limit} s, the relays refuse each other"
     );
     if let Some(Err(PeerError::Refused { rule: PeerRule::ClockSkew, detail, .. })) = &probe.hello {
@@ -205,8 +208,8 @@ pub(super) fn addresses(other: &Domain, probe: &ProbeReport) -> Check {
             "addresses",
             format!("nothing answers at any of its {tried} addresses, over QUIC or TCP"),
             format!(
-                "ask the operator of {other} whether its relay runs, and whether UDP and TCP reach the \
-                 ports in its manifest; if they do, check this machine's firewall"
+                "ask the operator of {other} whether its relay is running, and whether UDP and TCP reach \
+                 the ports in its manifest; if they do, check this machine's firewall"
             ),
         ),
         (tried, 0) => Check::ok("addresses", format!("{tried} can be used")),
@@ -235,10 +238,16 @@ pub(super) fn transport(other: &Domain, via: &str, probe: &ProbeReport) -> Check
     }
     let remedy = match via {
         "quic" => {
-            format!("let UDP pass to that port: in the firewall of {other}, in this one, and in between")
+            format!(
+                "allow UDP traffic to that port in the firewall of {other}, in this machine's firewall, \
+                 and in any firewall in between"
+            )
         }
         "tcp" => {
-            format!("let TCP pass to that port: in the firewall of {other}, in this one, and in between")
+            format!(
+                "allow TCP traffic to that port in the firewall of {other}, in this machine's firewall, \
+                 and in any firewall in between"
+            )
         }
         _ => format!(
             "ask the operators of the relays through which {other} can be reached; `peers doctor` checks \

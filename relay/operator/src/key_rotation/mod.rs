@@ -59,7 +59,7 @@ pub enum KeyringError {
     #[error("this relay uses no mailbag key; it creates one when it starts with `holders` under [mailbags]")]
     NoMailbagKey,
     /// The newest mailbag key is not in a manifest yet.
-    #[error("the mailbag key was replaced already: start the relay to publish it")]
+    #[error("the mailbag key has already been replaced: start the relay to publish it")]
     MailbagKeyUnpublished,
     /// The data folder contains no keys.
     #[error(
@@ -93,7 +93,7 @@ pub struct MailbagKeyReplacement {
     pub before: String,
     /// The new public key.
     pub after: String,
-    /// The position of the manifest that names the new key. `None` if the next start of the relay signs it.
+    /// The number of the manifest that lists the new key. `None` if the relay will sign that manifest at its next start.
     pub manifest: Option<u64>,
 }
 

@@ -19,30 +19,30 @@ pub enum PeerState {
     },
     /// The next attempt is scheduled.
     Waiting {
-        /// Time of the attempt, milliseconds since 1970.
+        /// Time of the attempt, in milliseconds since 1970.
         until: u64,
     },
     /// The operator denies the relay.
     Denied,
     /// The relay is cut off because it broke too many rules.
     CutOff {
-        /// End of the cut-off, milliseconds since 1970.
+        /// End of the cut-off, in milliseconds since 1970.
         until: u64,
     },
-    /// It is not connected, because nothing waits for it.
+    /// The relay is not connected, because nothing is queued for it.
     Idle,
     /// This relay is not running.
     NotRunning,
 }
 
-/// Items that wait for another relay on one lane.
+/// Items queued for another relay on one lane.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct LaneBacklog {
     /// The class of the lane: `control`, `messages`, `slots` or `media`.
     pub class: String,
     /// Number of items.
     pub items: u64,
-    /// Age of the oldest item, milliseconds.
+    /// Age of the oldest item, in milliseconds.
     pub oldest_ms: Option<u64>,
 }
 
@@ -51,7 +51,7 @@ pub struct LaneBacklog {
 pub struct OperatorRule {
     /// `allow` or `deny`.
     pub rule: String,
-    /// Time at which the rule was set, milliseconds since 1970.
+    /// Time at which the rule was set, in milliseconds since 1970.
     pub since: u64,
 }
 
@@ -89,16 +89,16 @@ impl PeerSummary {
 pub struct NodeKey {
     /// Its PeerId.
     pub peer_id: String,
-    /// Start of its validity, milliseconds since 1970.
+    /// Start of its validity, in milliseconds since 1970.
     pub not_before: u64,
-    /// End of its validity, milliseconds since 1970.
+    /// End of its validity, in milliseconds since 1970.
     pub not_after: u64,
 }
 
 /// The pinned manifest of a relay.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct PinnedManifest {
-    /// Its position in the chain.
+    /// The manifest's number in the chain.
     pub seq: u64,
     /// The identity of the relay, which stays the same when keys are replaced.
     pub lineage: String,
@@ -116,20 +116,20 @@ pub struct PinnedManifest {
     pub holders: Vec<String>,
     /// The relays through which it can be reached by circuit.
     pub circuits: Vec<String>,
-    /// Time of creation, milliseconds since 1970.
+    /// Time of creation, in milliseconds since 1970.
     pub created: u64,
 }
 
-/// Two different manifests with the same position.
+/// Two different manifests with the same number.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct ManifestConflict {
-    /// The position.
+    /// The manifest number.
     pub seq: u64,
     /// SHA-256 of the pinned manifest.
     pub pinned: String,
     /// SHA-256 of the other manifest.
     pub other: String,
-    /// Time of discovery, milliseconds since 1970.
+    /// Time of discovery, in milliseconds since 1970.
     pub found: u64,
     /// Whether the operator has resolved the conflict with `repin`.
     pub settled: bool,
@@ -138,13 +138,13 @@ pub struct ManifestConflict {
 /// The last handshake with a relay.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct LastHello {
-    /// Time of the handshake, milliseconds since 1970.
+    /// Time of the handshake, in milliseconds since 1970.
     pub at: u64,
     /// The lowest protocol version that it supports.
     pub min_version: u16,
     /// The highest protocol version that it supports.
     pub max_version: u16,
-    /// Difference of its clock, milliseconds. Positive if it is ahead.
+    /// The clock difference in milliseconds. Positive if the other relay's clock is ahead.
     pub ahead_ms: i64,
 }
 
@@ -155,7 +155,7 @@ pub struct ReceivedItems {
     pub class: String,
     /// Number of items.
     pub items: u64,
-    /// Time at which the newest arrived, milliseconds since 1970.
+    /// Time at which the newest arrived, in milliseconds since 1970.
     pub last: u64,
 }
 
@@ -164,7 +164,7 @@ pub struct ReceivedItems {
 pub struct PeerConduct {
     /// `normal`, `slowed` or `cut-off`.
     pub treatment: String,
-    /// End of the cut-off, milliseconds since 1970.
+    /// End of the cut-off, in milliseconds since 1970.
     pub until: Option<u64>,
     /// Penalty points, which expire over time. The relay is slowed from 100 points and cut off at
     /// 400.
@@ -207,8 +207,8 @@ pub struct PeerDetail {
     pub hello: Option<LastHello>,
     /// The received items.
     pub arrived: Vec<ReceivedItems>,
-    /// The last lane to it that had to start again because one of the two relays was restored from
-    /// a copy, since this relay started.
+    /// The most recent lane restart since this relay started. A lane restarts when one of the two relays was restored from a
+    /// copy.
     #[serde(default)]
     pub restored: Option<RestoredLane>,
     /// Conflicting manifests of the relay.
@@ -218,14 +218,14 @@ pub struct PeerDetail {
     pub conduct: Option<PeerConduct>,
 }
 
-/// A lane that had to start again, because one of the two relays was restored from a copy.
+/// A lane that had to restart because one of the two relays was restored from a copy.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct RestoredLane {
     /// The class of the lane.
     pub class: String,
     /// The relay that was restored: `here` or `there`.
     pub whose: String,
-    /// Time of discovery, milliseconds since 1970.
+    /// Time of discovery, in milliseconds since 1970.
     pub found: u64,
 }
 

@@ -19,7 +19,7 @@ const NODE: &str = "operator";
 pub enum OpenStoreError {
     /// The folder is not the data folder of a relay.
     #[error(
-        "{} is not the data folder of a relay; name the folder with --data, or the configuration with \
+        "{} is not a relay's data folder; specify the folder with --data, or the configuration file with \
          --config",
         .0.display()
     )]
@@ -65,7 +65,8 @@ async fn open_postgres(settings: &Settings, database: &Postgres) -> Result<Store
     } else {
         None
     };
-    let why = "the relay runs on other nodes, or did 5 seconds ago: run this command beside one of them";
+    let why = "the relay is running on other nodes, or was within the last 5 seconds: run this command on one of \
+         those nodes";
     let lease = lease.ok_or_else(|| StoreError::Unusable(why.into()))?;
     Store::take_over(lease, data, domain, StoreCallbacks::none(), Default::default()).await
 }

@@ -49,8 +49,9 @@ pub(super) async fn known_person(
     let is_plain = profile.user_name.chars().all(|c| c.is_alphanumeric() || "@.-_+".contains(c));
     let sign_in = if is_plain { &profile.user_name } else { "USERNAME" };
     Err(Failure::Taken(format!(
-        "the relay has a person {alias}, and nothing proves that this is the same one. If it is, run \
-         `posthouse-relay people set {alias} --sign-in {sign_in}`; if not, give {alias} their own sign-in in that way"
+        "the relay already has a person {alias}, and cannot tell whether this is the same person. If it \
+         is, run `posthouse-relay people set {alias} --sign-in {sign_in}`; if not, use the same command to \
+         give {alias} their own sign-in"
     )))
 }
 
@@ -62,7 +63,7 @@ pub(super) async fn claim(admin: &Administration, profile: &Profile, own: Option
         && (other.removed.is_none() || other.held)
     {
         return Err(Failure::Taken(format!(
-            "{} has this userName already; change one of the two",
+            "{} already has this userName; change one of the two",
             other.name
         )));
     }
@@ -70,7 +71,7 @@ pub(super) async fn claim(admin: &Administration, profile: &Profile, own: Option
         && let Some(other) = store.person(PersonKey::ExternalId(id)).await?.filter(is_other).filter(is_user)
     {
         return Err(Failure::Taken(format!(
-            "{} has this externalId already; send the provider's id of each person",
+            "{} already has this externalId; send the identity provider's id for each person",
             other.name
         )));
     }

@@ -18,7 +18,7 @@ pub(super) fn config(view: &View) -> Value {
         "authenticationSchemes": [{
             "type": "oauthbearertoken",
             "name": "Bearer token",
-            "description": "A token of `posthouse-relay tokens create NAME --scope scim`.",
+            "description": "A token from `posthouse-relay tokens create NAME --scope scim`.",
         }],
         "meta": { "resourceType": "ServiceProviderConfig", "location": format!("{}/ServiceProviderConfig", view.base) },
     })
@@ -40,9 +40,9 @@ pub(super) fn resource_types(view: &View) -> Vec<Value> {
 pub(super) fn schemas(view: &View) -> Vec<Value> {
     let key = json!({ "required": true, "uniqueness": "server" });
     let name = [
-        attribute("formatted", "The whole name.", &json!({})),
-        attribute("givenName", "Its first part.", &json!({})),
-        attribute("familyName", "Its last part.", &json!({})),
+        attribute("formatted", "The full name.", &json!({})),
+        attribute("givenName", "The given name.", &json!({})),
+        attribute("familyName", "The family name.", &json!({})),
     ];
     let user = [
         attribute("userName", "The name with which the person signs in.", &key),
@@ -62,7 +62,7 @@ pub(super) fn schemas(view: &View) -> Vec<Value> {
     let members = json!({ "type": "complex", "multiValued": true, "subAttributes": member });
     let group = [
         attribute("displayName", "The name of the team.", &key),
-        attribute("members", "Its people.", &members),
+        attribute("members", "The team's members.", &members),
     ];
     vec![
         view.resource(

@@ -117,7 +117,7 @@ async fn save(store: &Store, team: Team, mut draft: Draft) -> Outcome<Team> {
         vec![Membership::Remove(Vec::from_iter(draft.removed)), Membership::Add(Vec::from_iter(draft.added))];
     if !store.put_team(team.clone(), changes).await? {
         return Err(Failure::Taken(format!(
-            "the relay has a team {} already; rename one of the two",
+            "the relay already has a team {}; rename one of the two",
             team.name
         )));
     }

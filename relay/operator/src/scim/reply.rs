@@ -54,7 +54,7 @@ impl IntoResponse for Failure {
             Self::Filter(why) => bad("invalidFilter", &why),
             Self::Path(why) => bad("invalidPath", &why),
             Self::Value(why) => bad("invalidValue", &why),
-            Self::NoTarget => bad("noTarget", "say in `path` what to remove"),
+            Self::NoTarget => bad("noTarget", "specify in `path` what to remove"),
             Self::Required(name) => bad("mutability", &format!("{name} can be replaced, but not removed")),
             Self::Taken(why) => error(StatusCode::CONFLICT, Some("uniqueness"), &why),
             Self::Unknown => error(StatusCode::NOT_FOUND, None, "there is no such resource"),

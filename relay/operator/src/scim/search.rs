@@ -67,7 +67,7 @@ impl View {
                 _ => Vec::new(),
             };
             if names.len() > MAX_ATTRIBUTES {
-                return Err(Failure::Value(format!("name at most {MAX_ATTRIBUTES} attributes")));
+                return Err(Failure::Value(format!("specify at most {MAX_ATTRIBUTES} attributes")));
             }
             Ok(names.into_iter().map(plain_name).collect())
         };

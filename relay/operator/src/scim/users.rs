@@ -80,8 +80,8 @@ pub(super) async fn update(admin: &Administration, id: &str, changes: Changes) -
             .is_some_and(|(old, new)| old != new)
     {
         return Err(Failure::Taken(format!(
-            "this user has left, and had another externalId. For a new person, choose another userName, or run \
-             `posthouse-relay accounts delete {}` first",
+            "this user has left, and had a different externalId. For a new person, choose another \
+             userName, or run `posthouse-relay accounts delete {}` first",
             person.name
         )));
     }

@@ -57,7 +57,7 @@ pub enum Resume {
 /// Compares a vault with the state of its relay.
 #[must_use]
 pub fn resume(known: &DeviceState, hello: &Hello) -> Resume {
-    let what_to_do = "enrol it as a new device of the account, because its keys may have been used twice";
+    let what_to_do = "link it to the account as a new device, because its keys may have been used twice";
     if known.incarnation.is_some_and(|bound| bound != hello.incarnation) {
         return Resume::RolledBack(format!(
             "this device's vault is not the one that connected before: {what_to_do}"

@@ -18,7 +18,7 @@ pub enum BadInvitation {
     #[error("there is a Welcome, but the commit adds nobody")]
     Needless,
     /// The added and the invited devices differ.
-    #[error("the commit adds other devices than the Welcome invites: {0} differ")]
+    #[error("the commit and the Welcome name different devices: {0} differ")]
     Differs(usize),
 }
 

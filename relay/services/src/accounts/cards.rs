@@ -48,7 +48,7 @@ impl Accounts {
             }
             CardOutcome::Full => Err(ApiError::new(
                 Refusal::Quota,
-                "too many items wait for this account already; try again later",
+                "too many items are already queued for this account; try again later",
             )),
         }
     }

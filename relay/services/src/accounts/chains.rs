@@ -85,7 +85,7 @@ impl Accounts {
         {
             return Err(ApiError::new(
                 Refusal::Quota,
-                "the chain is so long that only the 24 words may extend it",
+                "the account has had so many changes that further changes require the recovery phrase",
             ));
         }
         let taken = self.0.limits.device_events.take_many(offered.id(), by_devices.len() as u64, self.now());

@@ -41,7 +41,7 @@ impl Accounts {
             request.deletion.read().map_err(|fault| ApiError::malformed("the deletion", fault))?;
         wish.peek().map_err(|fault| ApiError::malformed("the deletion", fault))?;
         verify_deletion(&account, &wish).map_err(|fault| {
-            let why = format!("only the account's recovery key deletes it: {fault}");
+            let why = format!("only the account's recovery key can delete it: {fault}");
             ApiError::new(Refusal::InvalidSignature, why)
         })?;
         if request.events.len() > MAX_DEVICES {
@@ -80,7 +80,7 @@ impl Accounts {
     ) -> ApiResult<()> {
         let deletion = self.0.store.deletion(account).await.map_err(store_failed("looking up an account"))?;
         let Some(deletion) = deletion else { return Ok(()) };
-        let by = if deletion.wish.is_some() { "its owner" } else { "the operator of its relay" };
+        let by = if deletion.wish.is_some() { "its owner" } else { "its relay's administrator" };
         let why = format!("{whom} was deleted by {by}: messages to it are no longer read");
         Err(ApiError::new(Refusal::AccountDeleted, why))
     }

@@ -89,7 +89,7 @@ impl Accounts {
         if !is_owner || maker != Some(by) || link.maker.domain != *self.domain() {
             return Err(ApiError::new(
                 Refusal::Policy,
-                "only an owner of a group can list it, with a link of their own",
+                "only a group owner can list the group, using an invite link that they created",
             ));
         }
         if store.list_group(room, by, &group).await.map_err(store_failed(DOING))? {
@@ -97,7 +97,7 @@ impl Accounts {
         }
         Err(ApiError::new(
             Refusal::Policy,
-            "you have listed too many groups; take one out of the directory first",
+            "you have listed too many groups; remove one from the directory first",
         ))
     }
 
@@ -105,7 +105,7 @@ impl Accounts {
         if !self.0.directory.enabled {
             return Err(ApiError::new(
                 Refusal::Policy,
-                format!("{} has no directory; its operator can switch it on", self.domain()),
+                format!("{} has no directory; its administrator can turn it on", self.domain()),
             ));
         }
         self.0
@@ -122,7 +122,11 @@ impl Accounts {
     fn no_partner(&self, other: &Domain) -> ApiError {
         ApiError::new(
             Refusal::Policy,
-            format!("{other} is no partner of {}; both operators must name the other relay", self.domain()),
+            format!(
+                "{other} is not a partner of {}; the administrators of both relays must list each other as \
+                 partners",
+                self.domain()
+            ),
         )
     }
 
@@ -181,7 +185,7 @@ impl Accounts {
         if self.0.paused_partners.lock().get(domain).is_some_and(|until| self.now() < *until) {
             return Err(ApiError::new(
                 Refusal::RelayUnreachable,
-                format!("{domain} rejects questions to its directory; it may need an update"),
+                format!("{domain} rejects directory queries; it may need an update"),
             ));
         }
         let answer = Box::pin(self.0.network.keys(domain, KeysRequest::Directory(request))).await;

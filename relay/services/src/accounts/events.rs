@@ -90,8 +90,8 @@ impl Accounts {
                 ApiError::new(Refusal::Quota, why)
             }
             IdentityError::Chain { fault: ChainFault::Reserved, .. } => {
-                let why = "the account's devices have changed so often that further changes need the 24 \
-                           words: use `recover` on a new device, or revoke a device with the words";
+                let why = "the account's devices have changed so often that further changes need the recovery \
+                     phrase: use `recover` on a new device, or revoke a device with the recovery phrase";
                 ApiError::new(Refusal::Quota, why)
             }
             fault => invalid_event(&fault),

@@ -82,8 +82,8 @@ impl Accounts {
 fn refused(error: LinkRelayError) -> ApiError {
     match error {
         LinkRelayError::UnknownChannel => {
-            let why = "no device waits to be linked with this code: it is mistyped, older than ten minutes, \
-                       or the other device has cancelled. Start again on the new device";
+            let why = "no device is waiting to be linked with this code: the code is mistyped or older than ten \
+                 minutes, or the other device has cancelled. Start again on the new device";
             ApiError::new(Refusal::NobodyWaits, why)
         }
         LinkRelayError::Conflict => {
@@ -99,7 +99,7 @@ fn refused(error: LinkRelayError) -> ApiError {
         }
         LinkRelayError::NotReady | LinkRelayError::Full => ApiError::new(
             Refusal::Busy,
-            "too many messages wait between devices that are being linked; try again later",
+            "too many messages are queued between devices that are being linked; try again later",
         ),
     }
 }

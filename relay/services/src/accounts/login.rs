@@ -19,7 +19,7 @@ use crate::error::{ApiError, ApiResult};
 
 /// Error text for a revoked device.
 const DEVICE_REVOKED: &str =
-    "this device was revoked: what it has stored remains readable, but it receives nothing new";
+    "this device was revoked: its stored messages remain readable, but it receives nothing new";
 
 /// A new session. It implements no `Debug`, because its token is a secret.
 pub struct NewSession {
@@ -122,8 +122,8 @@ impl Accounts {
         let Some(suspension) = found else { return Ok(()) };
         let domain = self.domain();
         let why = match suspension.reason {
-            Some(reason) => format!("the operator of {domain} has suspended this account: {reason}"),
-            None => format!("the operator of {domain} has suspended this account; ask them why"),
+            Some(reason) => format!("the administrator of {domain} has suspended this account: {reason}"),
+            None => format!("the administrator of {domain} has suspended this account; ask them why"),
         };
         Err(ApiError::new(Refusal::Policy, why))
     }
@@ -146,8 +146,8 @@ impl Accounts {
                 .contains(&who.device)
             {
                 let why = format!(
-                    "the operator of {} has shut this device out, or a lost one of this account; \
-                     new devices work when the lost one is revoked with the 24 words",
+                    "the administrator of {} has shut out this device, or a lost device of this account; \
+                     new devices will work once the lost device is revoked with the recovery phrase",
                     self.domain()
                 );
                 return Err(ApiError::new(Refusal::Policy, why));

@@ -211,7 +211,8 @@ fn alias_of(record: &AccountRecord) -> Result<Alias, Malformed> {
 /// Returns the error for an invalid record from another relay.
 fn invalid_record(domain: &Domain, whom: &dyn std::fmt::Display, fault: &dyn std::fmt::Display) -> ApiError {
     let why = format!(
-        "{domain} sent invalid information about {whom} ({fault}); do not trust it, and tell its operator"
+        "{domain} sent invalid information about {whom} ({fault}); do not trust it, and tell its \
+         administrator"
     );
     ApiError::new(Refusal::InvalidSignature, why)
 }
@@ -230,7 +231,7 @@ pub(super) fn unexpected_answer(domain: &Domain, answer: KeysResponse) -> ApiErr
         }
         _ => ApiError::new(
             Refusal::RelayUnreachable,
-            format!("{domain} sent an unexpected answer; tell its operator"),
+            format!("{domain} sent an unexpected answer; tell its administrator"),
         ),
     }
 }

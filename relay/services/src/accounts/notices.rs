@@ -49,7 +49,7 @@ impl Accounts {
         let messages = serde_json::to_string(&request.messages)
             .map_err(|error| ApiError::internal("storing a report", &error))?;
         if messages.len() > MAX_MESSAGES || request.why.as_ref().is_some_and(|why| why.len() > MAX_REASON) {
-            return Err(ApiError::new(Refusal::TooLarge, "the report is too long; show fewer messages"));
+            return Err(ApiError::new(Refusal::TooLarge, "the report is too long; include fewer messages"));
         }
         let report = ReportRow {
             id: 0,
@@ -62,7 +62,7 @@ impl Accounts {
             closed: None,
         };
         if !self.0.store.add_report(report).await.map_err(store_failed("storing a report"))? {
-            let why = "the operator has many open reports; try again when some of them are closed";
+            let why = "your relay's administrator has too many open reports; try again later";
             return Err(ApiError::new(Refusal::Quota, why));
         }
         tracing::info!("a person has reported somebody; see `posthouse-relay reports list`");

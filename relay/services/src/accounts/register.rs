@@ -52,8 +52,8 @@ impl Accounts {
             RegisterOutcome::AliasTaken => Err(ApiError::new(
                 Refusal::AliasTaken,
                 format!(
-                    "{0} is taken, or this account has another name here; choose another name, or add this device with \
-                     `posthouse link {0}` if the account is yours",
+                    "{0} is taken, or this account already has a different name here; choose another name, \
+                     or add this device with `posthouse link {0}` if the account is yours",
                     claim.alias
                 ),
             )),
@@ -184,20 +184,17 @@ impl Accounts {
             }),
             Registration::Closed => Err(ApiError::new(
                 Refusal::RegistrationClosed,
-                "this relay does not accept registrations; ask its operator",
+                "this relay does not accept registrations; ask its administrator",
             )),
         }
     }
 
     fn proof_required(&self) -> ApiError {
         let why = match self.0.registration {
-            Registration::SignIn => "this relay is for people who sign in at its organisation first",
-            _ => "this relay first sends you a code, by e-mail or to your phone",
+            Registration::SignIn => "this relay requires you to sign in with your organisation first",
+            _ => "this relay requires a code that it sends by e-mail or to your phone",
         };
-        ApiError::new(
-            Refusal::ProofRequired,
-            format!("{why}; if your program does not offer that, update it"),
-        )
+        ApiError::new(Refusal::ProofRequired, format!("{why}; if your app does not offer this, update it"))
     }
 }
 
@@ -206,19 +203,20 @@ pub(crate) fn bad_invite() -> ApiError {
     ApiError::new(
         Refusal::InvalidInvite,
         "this relay requires an invite token, and yours is missing, wrong, expired or used up; ask its \
-         operator for one",
+         administrator for one",
     )
 }
 
 /// Returns the text for a person who has an account already.
 pub(crate) fn has_account(name: &AliasName, domain: &Domain) -> String {
     format!(
-        "you have the account {name}@{domain} already; add this device to it with `posthouse link {name}@{domain}`, \
-         or ask the operator to release the name if all devices and the 24 words are lost"
+        "you already have the account {name}@{domain}; add this device to it with `posthouse link \
+         {name}@{domain}`, or ask your relay's administrator to release the name if all devices and the \
+         recovery phrase are lost"
     )
 }
 
 /// Returns the error for a person who has left the organisation.
 pub(crate) fn deactivated() -> ApiError {
-    ApiError::new(Refusal::Policy, "you are not active in this organisation; ask the operator of the relay")
+    ApiError::new(Refusal::Policy, "you are not active in this organisation; ask your relay's administrator")
 }

@@ -19,7 +19,7 @@ const TIMEOUT: Duration = Duration::from_secs(15);
 pub async fn check(settings: &AcmeSettings) -> Result<(), Problem> {
     let directory = directory(settings).await.map_err(|why| {
         let what = format!("{} cannot be reached ({why})", settings.directory);
-        Problem::new("acme.authority", what, "let this machine connect to it, or correct the URL")
+        Problem::new("acme.authority", what, "allow this machine to connect to it, or correct the URL")
     })?;
     let has_account = account::directory(settings).is_ok_and(|at| at.as_ref() == Some(&settings.directory));
     if directory["meta"]["externalAccountRequired"] == true
@@ -44,6 +44,6 @@ async fn directory(settings: &AcmeSettings) -> Result<Value, String> {
     if directory["newOrder"].is_string() {
         Ok(directory)
     } else {
-        Err(format!("it answers {status}, but is no ACME directory"))
+        Err(format!("it answers {status}, but is not an ACME directory"))
     }
 }

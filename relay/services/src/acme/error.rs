@@ -20,7 +20,8 @@ pub enum AcmeError {
     Timeout(u64),
     /// The authority could not confirm a name.
     #[error(
-        "the certificate authority could not confirm {name}: {why}; let port {port} of {name} lead to this relay"
+        "the certificate authority could not verify {name}: {why}; forward port {port} of {name} to this \
+         relay"
     )]
     Unconfirmed {
         /// The name.
@@ -31,10 +32,12 @@ pub enum AcmeError {
         port: u16,
     },
     /// The authority does not offer a way in which this relay can answer.
-    #[error("the certificate authority does not ask by {0}; set `acme.http_listen`, or remove it")]
+    #[error(
+        "the certificate authority does not offer the {0} challenge; set `acme.http_listen`, or remove it"
+    )]
     NoChallenge(&'static str),
     /// A file cannot be read or written.
-    #[error("{path}: {error}; give the data folder to the user that runs the relay")]
+    #[error("{path}: {error}; make the relay's system user the owner of the data folder")]
     File {
         /// The file.
         path: PathBuf,

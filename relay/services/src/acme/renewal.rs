@@ -99,8 +99,8 @@ pub(super) async fn look(
 /// Returns what a failed renewal means for clients.
 pub(super) fn consequence(settings: &AcmeSettings, now: i64) -> &'static str {
     match CurrentCertificate::read(&settings.files().certificate) {
-        Ok(current) if current.id.is_some() && now < current.end => "the previous one stays",
-        _ => "clients cannot connect until the relay has a valid one",
+        Ok(current) if current.id.is_some() && now < current.end => "the previous certificate stays in use",
+        _ => "clients cannot connect until the relay has a valid certificate",
     }
 }
 

@@ -169,7 +169,10 @@ async fn an_outage_of_the_authority_is_a_failure_only_when_a_renewal_is_due_and_
     assert_eq!(setup.look(60 * DAY - HOUR).await.unwrap(), Some(HOUR));
     let error = setup.look(60 * DAY).await.unwrap_err().to_string();
     assert!(error.contains("refused"), "{error}");
-    assert_eq!(renewal::consequence(&setup.settings, BEGIN + 60 * DAY), "the previous one stays");
+    assert_eq!(
+        renewal::consequence(&setup.settings, BEGIN + 60 * DAY),
+        "the previous certificate stays in use"
+    );
     assert!(renewal::consequence(&setup.settings, BEGIN + 91 * DAY).contains("cannot connect"));
 
     // A first start.

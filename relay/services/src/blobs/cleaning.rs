@@ -60,12 +60,12 @@ impl Blobs {
     pub fn expire(&self) -> BoxFuture<'_, Result<(), StoreError>> {
         Box::pin(async move {
             if let Err(error) = Box::pin(self.look_at_place()).await {
-                tracing::warn!(%error, "the mark of the place for files cannot be read");
+                tracing::warn!(%error, "the ownership mark of the file storage cannot be read");
             }
             if self.outage().is_some()
                 && let Err(error) = self.inner.storage.probe().await
             {
-                tracing::warn!(%error, "the storage for files still cannot be used");
+                tracing::warn!(%error, "the file storage still cannot be used");
             }
             let now = (self.inner.clock)();
             let cached_before =
@@ -134,7 +134,7 @@ impl Blobs {
                 missing += u64::from(store.blob_token(&blob).await?.is_some());
             }
             if missing > 0 {
-                tracing::warn!(missing, "the place for files lacks files that the store lists");
+                tracing::warn!(missing, "the file storage is missing files that the store lists");
             }
             place.state().missing = missing;
             Ok(())

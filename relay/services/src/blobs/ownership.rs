@@ -46,7 +46,9 @@ impl Blobs {
             match self.mark(claim.filter(|_| is_marked)).await {
                 Ok(()) => tenure = Tenure::Own,
                 // On a full disk the deletion of expired files must go on.
-                Err(error) => tracing::warn!(%error, "the mark of the place for files cannot be written"),
+                Err(error) => {
+                    tracing::warn!(%error, "the ownership mark of the file storage cannot be written")
+                }
             }
         }
         let before = place.state().tenure.replace(tenure.clone());

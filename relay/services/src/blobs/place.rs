@@ -38,7 +38,7 @@ impl Tenure {
         match mark.map(serde_json::from_slice::<Mark>) {
             // The original may still run, in a version that writes no mark.
             None if data.join(RESTORED).exists() => {
-                Self::Foreign("the store from whose backup this one was restored".into())
+                Self::Foreign("the original store, from whose backup this store was restored".into())
             }
             None => Self::Unmarked,
             // After a crash the store may be a turn ahead.
@@ -46,7 +46,7 @@ impl Tenure {
                 Self::Own
             }
             Some(Ok(mark)) => Self::Foreign(format!("another store of {}", mark.domain)),
-            Some(Err(_)) => Self::Foreign("a store whose mark cannot be read".into()),
+            Some(Err(_)) => Self::Foreign("a store whose ownership mark cannot be read".into()),
         }
     }
 
@@ -55,18 +55,19 @@ impl Tenure {
         match self {
             Self::Own => None,
             Self::Unmarked => Some(
-                "the place for files has parts that this store does not know, and they are not deleted"
+                "the file storage contains chunks that this store does not list, and they will not be \
+                 deleted"
                     .into(),
             ),
             Self::Foreign(owner) => {
-                Some(format!("the place for files belongs to {owner}, so this relay deletes nothing there"))
+                Some(format!("the file storage belongs to {owner}, so this relay deletes nothing there"))
             }
         }
     }
 
     /// What to do about [`Self::problem`].
-    pub const FIX: &str = "if this is the right store and no other relay uses the place, run \
-                                  `posthouse-relay media adopt`; otherwise restore the right store, or change media.store";
+    pub const FIX: &str = "if this is the right store and no other relay uses the file storage, run `posthouse-relay media \
+         adopt`; otherwise restore the right store, or change media.store";
 }
 
 /// What the last look at the place has found.

@@ -138,10 +138,7 @@ impl Blobs {
                 } else {
                     let read = ended.run_until_cancelled(running.until_abandoned(Duration::ZERO));
                     let _ = tokio::time::timeout(HOLD, read).await;
-                    End::Failed((
-                        Refusal::Busy,
-                        "the file was read too slowly; continue where it ended".into(),
-                    ))
+                    End::Failed((Refusal::Busy, "the file was read too slowly; resume the download".into()))
                 }
             }
         };
@@ -231,7 +228,7 @@ impl Blobs {
         progress.send_modify(|progress| progress.len = Some(len));
         while received < len {
             let Some(part) = bytes.next().await.transpose().map_err(unreachable)? else {
-                return Err((Refusal::RelayUnreachable, format!("{source} sent a part of the chunk only")));
+                return Err((Refusal::RelayUnreachable, format!("{source} sent only part of the chunk")));
             };
             received += part.len() as u64;
             Traffic::Fetched.count(part.len());
@@ -341,7 +338,7 @@ impl ReadPosition {
             return Step::Fail(why.clone());
         }
         if self.restarts != progress.restarts || progress.len != Some(self.len) {
-            return Step::Fail("a relay sent an altered file at first; ask again".to_owned());
+            return Step::Fail("a relay sent an altered file at first; try again".to_owned());
         }
         let Some(part) = progress.parts.get(self.next) else {
             return Step::ReadStored(self.position.max(self.offset));
@@ -382,7 +379,7 @@ impl Reader {
             Step::ReadStored(from) => {
                 let found = self.blobs.inner.storage.get(&self.key, Some(from..u64::MAX)).await;
                 let read = found.map_err(io::Error::other)?;
-                let read = read.ok_or_else(|| io::Error::other("the file was deleted; ask again"))?;
+                let read = read.ok_or_else(|| io::Error::other("the file was deleted; try again"))?;
                 self.rest.insert(read.bytes.map_err(io::Error::other).boxed()).try_next().await
             }
         }

@@ -73,7 +73,7 @@ impl Blobs {
             return Ok(());
         }
         let detail = format!(
-            "the operator of {} has refused this file: the relay neither takes it nor passes it on",
+            "the administrator of {} has refused this file: the relay will neither accept nor forward it",
             store.domain()
         );
         Err(ApiError::new(Refusal::Policy, detail))

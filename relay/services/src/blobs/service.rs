@@ -142,7 +142,7 @@ impl Blobs {
         let Inner { store, settings, clock, admissions, deletions, reservations, small_uploads, .. } =
             &*self.inner;
         if settings.total == 0 {
-            return Err(ApiError::new(Refusal::Policy, "this relay stores no files; ask its operator"));
+            return Err(ApiError::new(Refusal::Policy, "this relay stores no files; ask its administrator"));
         }
         let new = checked(announcement)?;
         if announcement.length > settings.max_file.max(1) + settings.max_file / 8 {
@@ -490,24 +490,24 @@ fn kept(outcome: KeepOutcome) -> ApiResult<Millis> {
     match outcome {
         KeepOutcome::Kept(expires) => Ok(expires),
         KeepOutcome::Unknown => {
-            let detail = "this relay does not have the file, or the token is not the one of the file";
+            let detail = "this relay does not have the file, or the token does not match the file";
             Err(ApiError::new(Refusal::NotFound, detail))
         }
         KeepOutcome::Different => {
-            let why = "this relay has the file with another length, or with other chunks";
+            let why = "this relay has the file with a different length or different chunks";
             Err(ApiError::malformed("the announcement", why))
         }
         KeepOutcome::AccountFull(used) => {
             let detail = format!(
-                "your files would need more space than this relay gives an account; {} MiB are in use. Delete \
-                 messages with files for everybody, or wait until older files expire",
+                "this file would exceed your storage quota on this relay; {} MiB are in use. Delete \
+                 messages with files for everyone, or wait until older files expire",
                 used / (1024 * 1024)
             );
             Err(ApiError::new(Refusal::Quota, detail))
         }
         KeepOutcome::RelayFull => Err(full()),
         KeepOutcome::Refused => {
-            Err(ApiError::new(Refusal::Policy, "the operator of this relay has refused this file"))
+            Err(ApiError::new(Refusal::Policy, "this relay's administrator has refused this file"))
         }
     }
 }
@@ -518,7 +518,7 @@ fn not_announced() -> ApiError {
 }
 
 fn full() -> ApiError {
-    let detail = "the relay has no space for new files now; try again later, and tell its operator";
+    let detail = "the relay has no space for new files now; try again later, and tell its administrator";
     ApiError::new(Refusal::Busy, detail)
 }
 
@@ -530,7 +530,7 @@ pub(super) fn unavailable(error: &StorageError) -> ApiError {
         }
         _ if error.is_temporary() => {
             tracing::warn!(%error, "the storage for files does not answer");
-            ApiError::new(Refusal::Busy, "the relay's storage for files does not answer; try again later")
+            ApiError::new(Refusal::Busy, "the relay's file storage is not responding; try again later")
         }
         _ => ApiError::internal("using the storage for files", error),
     }

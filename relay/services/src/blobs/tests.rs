@@ -412,7 +412,7 @@ async fn a_relay_cannot_fill_the_memory_with_tiny_parts() {
         }
     });
     let read = world.read(&TestFile::new(1, 4 * KIB), &["b.example"]).await;
-    assert!(read.as_ref().is_err_and(|why| why == "busy" || why.contains("unfinished")), "{read:?}");
+    assert!(read.as_ref().is_err_and(|why| why == "busy" || why.contains("in progress")), "{read:?}");
 }
 
 #[tokio::test]

@@ -66,7 +66,7 @@ struct Transfer {
 impl From<NoMemory> for ApiError {
     fn from(NoMemory: NoMemory) -> Self {
         let detail =
-            "too many transfers are unfinished, yours or those of others; try again in a few seconds";
+            "too many transfers are in progress, from you or other users; try again in a few seconds";
         Self::new(Refusal::Busy, detail)
     }
 }

@@ -174,7 +174,7 @@ impl Canaries {
         let why = match turn {
             Ok(()) => match self.inner.store.answer_canary(now, place.clone(), canary.nonce).await? {
                 CanaryOutcome::Answered => return Ok(None),
-                CanaryOutcome::Crowded => "too many items wait for you on the lane back".to_owned(),
+                CanaryOutcome::Crowded => "too many items are queued for you on the return lane".to_owned(),
             },
             Err(ms) => format!("too many canaries; send the next one in {} s", ms.div_ceil(1000)),
         };

@@ -37,7 +37,7 @@ impl Apns {
         let key = PrivatePkcs8KeyDer::from_pem_slice(&text)
             .map_err(|error| anyhow::anyhow!("{path} is not a signing key: {error:?}"))?;
         let key = EcdsaKeyPair::from_pkcs8(&ECDSA_P256_SHA256_FIXED_SIGNING, key.secret_pkcs8_der())
-            .map_err(|error| anyhow::anyhow!("{path} is not a signing key of Apple: {error}"))?;
+            .map_err(|error| anyhow::anyhow!("{path} is not an Apple signing key: {error}"))?;
         Ok(Self { http, config: config.clone(), key, token: Mutex::default() })
     }
 

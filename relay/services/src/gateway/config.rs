@@ -81,7 +81,7 @@ impl GatewayConfig {
         }
         anyhow::ensure!(
             !config.fcm.is_empty() || !config.apns.is_empty(),
-            "{} names no app: add a section [fcm.NAME] or [apns.NAME]",
+            "{} configures no app: add a section [fcm.NAME] or [apns.NAME]",
             path.display()
         );
         Ok(config)

@@ -49,8 +49,8 @@ impl Fcm {
     pub fn open(config: &FcmConfig, http: reqwest::Client) -> anyhow::Result<Self> {
         let path = config.service_account.display();
         let text = std::fs::read(&config.service_account).with_context(|| format!("reading {path}"))?;
-        let account: ServiceAccount = serde_json::from_slice(&text)
-            .with_context(|| format!("{path} is not the file of a service account"))?;
+        let account: ServiceAccount =
+            serde_json::from_slice(&text).with_context(|| format!("{path} is not a service account file"))?;
         let key = PrivatePkcs8KeyDer::from_pem_slice(account.private_key.as_bytes())
             .map_err(|error| anyhow::anyhow!("the key in {path} is invalid: {error:?}"))?;
         let key = RsaKeyPair::from_pkcs8(key.secret_pkcs8_der())

@@ -82,7 +82,7 @@ impl Gateway {
             answer(503, Some(UNKNOWN_AFTER))
         };
         let Some(token) = unseal(&self.secret, &sealed.0) else {
-            return unknown("its token was encrypted to another key than that of this gateway");
+            return unknown("its token was encrypted to a key other than this gateway's key");
         };
         let now = (self.clock)();
         if let Err(wait) = self.phones.take(sha256(token.token.as_bytes()), now) {
@@ -120,7 +120,7 @@ fn own_key(path: &Path) -> anyhow::Result<SealSecret> {
         Ok(text) => {
             let bytes = zeroize::Zeroizing::new(hex::decode(text.trim()).unwrap_or_default());
             let key: Option<[u8; 32]> = bytes.as_slice().try_into().ok();
-            let key = key.with_context(|| format!("{} is not the key of a gateway", path.display()))?;
+            let key = key.with_context(|| format!("{} is not a gateway key", path.display()))?;
             Ok(SealSecret::from_bytes(key))
         }
         Err(error) if error.kind() == ErrorKind::NotFound => {

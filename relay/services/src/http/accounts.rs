@@ -37,7 +37,7 @@ pub(super) async fn register(
     Ok(Json(RegisterResponse { binding: Base64::of(&binding) }))
 }
 
-/// Replaces an account's chain by a better one. If that names another home, the account has left.
+/// Replaces an account's chain with a better one. If the new chain names another home relay, the account has moved away.
 ///
 /// The signatures in the chain authorise the request. A chain that is not better changes nothing.
 #[utoipa::path(

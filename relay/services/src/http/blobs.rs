@@ -59,7 +59,7 @@ pub(super) async fn announce(
     Ok(Json(blobs.announce(caller.account, &announcement).await?))
 }
 
-/// Keeps a file for this account that the relay has already.
+/// Adds a file that the relay already has to this account's files.
 #[utoipa::path(
     put, path = "/v1/blobs/{blob}", operation_id = "keepBlob", security(("session" = [])),
     params(
@@ -77,7 +77,7 @@ pub(super) async fn keep(
     Ok(Json(blobs.keep(caller.account, blob, &token).await?))
 }
 
-/// Gives a file up. The relay deletes it if no other account keeps it.
+/// Removes a file from this account's files. The relay deletes the file if no other account keeps it.
 #[utoipa::path(
     delete, path = "/v1/blobs/{blob}", operation_id = "giveUpBlob", security(("session" = [])),
     params(("blob" = BlobName, Path, description = "the file")),

@@ -29,7 +29,8 @@ impl FromRequestParts<App> for RemoteAddress {
             PROXY_WARNING.call_once(|| {
                 tracing::warn!(
                     "a request comes from this machine and names no other client. If a proxy has forwarded \
-                     it, all clients share the limits of one address: let the proxy set X-Forwarded-For"
+                     it, all clients share the limits of one address: configure the proxy to set \
+                     X-Forwarded-For"
                 );
             });
         }

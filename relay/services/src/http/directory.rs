@@ -13,7 +13,7 @@ use crate::error::{ApiError, ApiResult};
 /// Maximum size of a body, bytes. The accounts of the largest room fit.
 const MAX_QUERY: usize = 64 * 1024;
 
-/// Asks the directory of this relay or of a partner. It is a POST, so that no name is in a URL.
+/// Queries the directory of this relay or of a partner. The method is POST so that names do not appear in URLs.
 #[utoipa::path(
     post, path = "/v1/directory/{domain}", operation_id = "askDirectory", security(("session" = [])), request_body = DirectoryQuery,
     params(("domain" = Domain, Path, description = "the relay of the directory")),
@@ -30,7 +30,7 @@ pub(super) async fn ask(
     Ok(Json(DirectoryResponse { answer: Base64::of(&answer), partners: accounts.partners().to_vec() }))
 }
 
-/// Lists a group in the directory, or takes it out.
+/// Lists a group in the directory, or removes it.
 #[utoipa::path(
     put, path = "/v1/listings/{room}", operation_id = "setListing", security(("session" = [])), request_body = Listing,
     params(("room" = RoomId, Path, description = "the group")),

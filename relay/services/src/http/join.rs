@@ -56,15 +56,15 @@ async fn page(State(app): State<App>, headers: HeaderMap) -> Response {
             "en",
             format!("Invitation to {domain}"),
             "Open in the web app",
-            "It runs on phones, and in any browser. Or on a computer:",
+            "The web app runs on phones and in any browser. Or, on a computer:",
             format!(
-                "<p><b>{domain}</b> is a relay of Posthouse, a messenger with end-to-end encryption. \
-                 This invitation is for you: do not pass on the address of this page.</p>"
+                "<p><b>{domain}</b> is a relay (server) for Posthouse, an end-to-end-encrypted messenger. \
+                 This invitation is for you, so do not share the address of this page.</p>"
             ),
-            "<ol><li>Install Posthouse. Whoever has invited you knows where to get it.</li>\
-                 <li>Copy the whole address of this page.</li>\
-                 <li>In the desktop client: paste the address on the first screen.<br>\
-                 In a terminal: <code>posthouse register NAME --invite 'ADDRESS'</code></li></ol>",
+            "<ol><li>Install Posthouse. The person who invited you can tell you where to get \
+             it.</li><li>Copy the full address of this page.</li><li>In the desktop app, paste the address \
+             on the first screen.<br>In a terminal, run <code>posthouse register NAME --invite \
+             'ADDRESS'</code></li></ol>",
         )
     };
     let offer = app.web_app.map(|origin| {

@@ -14,7 +14,7 @@ use crate::error::ApiResult;
 /// Maximum size of the body of a report, bytes. Its messages have at most half of it, but a client may escape more characters.
 const MAX_REPORT_BODY: usize = 256 * 1024;
 
-/// Returns what the operator has to say to this device, and what it has not shown yet.
+/// Returns the operator's notices that this device has not shown yet.
 #[utoipa::path(
     get, path = "/v1/notices", operation_id = "notices", security(("session" = [])),
     responses((status = 200, description = "The notices, oldest first.", body = NoticesResponse))
@@ -32,7 +32,7 @@ pub(super) async fn list(
 #[utoipa::path(
     delete, path = "/v1/notices/{id}", operation_id = "noticesShown", security(("session" = [])),
     params(("id" = u64, Path, description = "the number of the last notice that was shown")),
-    responses((status = 200, description = "They do not come again.", body = NoticesShown))
+    responses((status = 200, description = "These notices are not returned again.", body = NoticesShown))
 )]
 pub(super) async fn shown(
     State(accounts): State<Accounts>,
@@ -43,7 +43,7 @@ pub(super) async fn shown(
     Ok(Json(NoticesShown { shown: id }))
 }
 
-/// Reports somebody to the operator of this relay, with the messages that the reporter chooses to show.
+/// Reports a user to this relay's operator, with the messages that the reporter chooses to include.
 #[utoipa::path(
     post, path = "/v1/reports", operation_id = "report", security(("session" = [])), request_body = ReportRequest,
     responses((status = 200, description = "The operator has the report.", body = ReportResponse))

@@ -14,10 +14,10 @@ use crate::client_address::ClientAddress;
 use crate::error::{ApiError, ApiResult};
 use crate::network::Network;
 
-/// Returns 200 if the process runs.
+/// Returns 200 if the process is running.
 #[utoipa::path(
     get, path = "/healthz", operation_id = "alive",
-    responses((status = 200, description = "The process runs.", body = String))
+    responses((status = 200, description = "The process is running.", body = String))
 )]
 pub(super) async fn alive() -> &'static str {
     "ok\n"

@@ -15,7 +15,7 @@ use crate::accounts::Accounts;
 use crate::error::{ApiError, ApiResult};
 use crate::registration::{Codes, Registrar, SignIn};
 
-/// Says who may register.
+/// Returns who may register.
 #[utoipa::path(
     get, path = "/v1/registration", operation_id = "registrationRules",
     responses((status = 200, description = "What a registration needs.", body = RegistrationRules))
@@ -28,7 +28,7 @@ pub(super) async fn rules(State(registrar): State<Registrar>) -> Json<Registrati
     })
 }
 
-/// Says whom an invite token is for.
+/// Returns who an invite token is for.
 #[utoipa::path(
     post, path = "/v1/invitations", operation_id = "invited", request_body = InvitationRequest,
     responses((status = 200, description = "The token is valid.", body = InvitationResponse))
@@ -48,8 +48,12 @@ fn codes(registrar: &Registrar) -> ApiResult<&Codes> {
 }
 
 fn provider(registrar: &Registrar) -> ApiResult<&SignIn> {
-    let none =
-        || ApiError::new(Refusal::RegistrationClosed, "nobody signs in at this relay; see /v1/registration");
+    let none = || {
+        ApiError::new(
+            Refusal::RegistrationClosed,
+            "this relay does not use single sign-on; see /v1/registration",
+        )
+    };
     registrar.sign_in.as_ref().ok_or_else(none)
 }
 

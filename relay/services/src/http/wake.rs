@@ -21,7 +21,7 @@ pub(super) async fn show(State(wakes): State<Wakes>, caller: Caller) -> Json<Wak
 /// Changes how this device is woken.
 #[utoipa::path(
     put, path = "/v1/wake", operation_id = "setWake", security(("session" = [])), request_body = WakeSettings,
-    responses((status = 200, description = "The settings hold.", body = WakeResponse))
+    responses((status = 200, description = "The settings are in effect.", body = WakeResponse))
 )]
 pub(super) async fn set(
     State(wakes): State<Wakes>,
@@ -40,7 +40,7 @@ pub(super) async fn forget(State(wakes): State<Wakes>, caller: Caller) -> ApiRes
     wakes.forget(*caller).await.map(Json)
 }
 
-/// Wakes this device now, and says how far the wake-up came.
+/// Wakes this device now, and reports how far the wake-up got.
 #[utoipa::path(
     post, path = "/v1/wake/test", operation_id = "testWake", security(("session" = [])),
     responses((status = 200, description = "Each hop on the way.", body = WakeTestResponse))

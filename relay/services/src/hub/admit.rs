@@ -67,7 +67,7 @@ impl RoomService {
             if waited > MAX_TURN_WAIT_MS {
                 return refuse(
                     Refusal::Busy,
-                    "devices that have lost several epochs go first: send the same commit again",
+                    "devices that have lost several epochs have priority: send the same commit again",
                 );
             }
             // The device that has the turn either commits, or lets it expire.
@@ -127,7 +127,7 @@ impl RoomService {
         if claim.commit != commit_hash(&upload.commit) {
             return refuse(
                 Refusal::InvalidSignature,
-                "the signature is for another commit than the one that was sent",
+                "the signature is for a different commit from the one that was sent",
             );
         }
         Ok(entry.mailbox())

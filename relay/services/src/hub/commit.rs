@@ -26,7 +26,7 @@ impl RoomService {
     ) -> Result<Decided, RoomRefused> {
         let claim = upload.claim.peek().map_err(|e| RoomRefused::new(Refusal::Malformed, e.to_string()))?;
         if upload.claim.kid().as_bytes() != who.device.as_bytes() {
-            let why = "the commit was signed by another device than the one that sent it";
+            let why = "the commit was signed by a device other than the one that sent it";
             return Err(RoomRefused::new(Refusal::InvalidSignature, why));
         }
         let Some(row) = self.active_row(claim.room, None).await? else {

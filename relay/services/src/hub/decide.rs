@@ -255,7 +255,7 @@ fn apply_and_check(
     if committer.mailbox() != *sender {
         return refuse(
             Refusal::InvalidSignature,
-            "the commit was created by another leaf than that of the device which signed it",
+            "the commit was created by a leaf that does not belong to the device that signed it",
         );
     }
     let added: Vec<RosterEntry> = validated.change.adds.iter().map(RosterEntry::from).collect();
@@ -265,7 +265,7 @@ fn apply_and_check(
         added.iter().map(|entry| entry.device).zip(validated.key_packages.iter().copied()).collect();
     let other = |invited: &&Invited| key_packages.get(&invited.device) != Some(&invited.key_package);
     if bundle.is_some_and(|bundle| bundle.invited.iter().any(|invited| other(&invited))) {
-        return refuse(Refusal::InvalidCommit, "the Welcome names other key packages than the commit");
+        return refuse(Refusal::InvalidCommit, "the Welcome and the commit name different key packages");
     }
     observer.apply(validated)?;
     observer.check_keys()?;

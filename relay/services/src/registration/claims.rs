@@ -28,7 +28,7 @@ impl Claims {
         let all: Map<String, Value> = serde_json::from_slice(&payload).map_err(|error| error.to_string())?;
         let text = |name: &str| all.get(name).and_then(Value::as_str);
         if !text("iss").is_some_and(|issuer| names_issuer(issuer, &settings.issuer)) {
-            return Err(format!("the ID token is of {:?}", all.get("iss")));
+            return Err(format!("the ID token was issued by {:?}", all.get("iss")));
         }
         if !all.get("aud").is_some_and(|audience| has(audience, &settings.client_id)) {
             return Err("the ID token is for another client".into());
@@ -54,7 +54,7 @@ impl Claims {
     /// Adds the answer of the UserInfo endpoint, which must be about the same person (OpenID Connect Core, section 5.3.2).
     pub(super) fn add(&mut self, user_info: Map<String, Value>) -> Result<(), String> {
         if user_info.get("sub").and_then(Value::as_str) != Some(&self.subject) {
-            return Err("UserInfo is about another person than the ID token".into());
+            return Err("UserInfo and the ID token describe different people".into());
         }
         self.all.extend(user_info);
         Ok(())

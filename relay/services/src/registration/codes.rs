@@ -156,17 +156,19 @@ impl Codes {
                 return Err(ApiError::rate_limited("codes for this address", again.0.saturating_sub(now.0)));
             }
             CodeOutcome::TooMany => {
-                let why = "this address got 5 codes today; try again tomorrow, or use another address";
+                let why =
+                    "this address has received 5 codes today; try again tomorrow, or use another address";
                 return Err(ApiError::new(Refusal::RateLimited, why));
             }
             CodeOutcome::PhoneClosed => {
-                let why = "no codes are sent to this phone number today; use an e-mail address, or ask the operator";
+                let why = "no more codes can be sent to this phone number today; use an e-mail address, or ask \
+                     your relay's administrator";
                 return Err(ApiError::new(Refusal::Policy, why));
             }
             CodeOutcome::EmailClosed => {
                 tracing::warn!("a code was refused, because codes.email_per_day is used up");
-                let why =
-                    "this relay sends no more codes by e-mail today; try again tomorrow, or ask its operator";
+                let why = "this relay cannot send any more codes by e-mail today; try again tomorrow, or ask its \
+                     administrator";
                 return Err(ApiError::new(Refusal::Policy, why));
             }
         };
@@ -201,7 +203,8 @@ impl Codes {
         if !matches!(error, SendError::Unconfirmed(..)) {
             store.drop_code(account, created).await.map_err(store_failed("removing a code"))?;
         }
-        let why = "the code could not be sent; check the address, and tell the operator of the relay if it is right";
+        let why = "the code could not be sent; check the address, and if it is correct, tell your relay's \
+             administrator";
         Err(ApiError::new(Refusal::Busy, why))
     }
 
@@ -227,7 +230,7 @@ impl Codes {
                 wrong("the code is wrong, and no longer valid; ask for another one".into())
             }
             EntryOutcome::Wrong(left) => wrong(format!("the code is wrong; you can try {left} more times")),
-            EntryOutcome::Expired => wrong("no code is valid any more; ask for another one".into()),
+            EntryOutcome::Expired => wrong("the code is no longer valid; ask for another one".into()),
         }
     }
 
@@ -235,9 +238,11 @@ impl Codes {
         let settings = &self.0.settings;
         let target = Target::read(written).ok_or_else(|| {
             let why = if written.contains('@') {
-                "this is no plain e-mail address: before the @ it may have only letters, digits and . _ + - '"
+                "this e-mail address is not supported: the part before the @ may contain only letters, \
+                 digits and . _ + - '"
             } else {
-                "this is neither an e-mail address nor a phone number, which begins with + and the country code"
+                "this is neither an e-mail address nor a phone number; a phone number begins with + and \
+                 the country code"
             };
             ApiError::new(Refusal::Malformed, why)
         })?;
@@ -266,7 +271,8 @@ fn is_plain(part: &str, signs: &str) -> bool {
 fn closed() -> ApiError {
     ApiError::new(
         Refusal::Policy,
-        "this relay sends no codes to such an address; use another one, or ask its operator",
+        "this relay does not send codes to this kind of address; use another address, or ask its \
+         administrator",
     )
 }
 

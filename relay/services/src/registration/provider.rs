@@ -49,7 +49,8 @@ pub enum ProviderError {
     NotPermitted(String),
     /// Its new ID token has expired, so one of the two clocks is wrong.
     #[error(
-        "a new ID token of the provider {0} expired {1} seconds ago; set the clocks of both machines, best by NTP"
+        "a new ID token of the provider {0} expired {1} seconds ago; set the clocks of both machines, \
+         preferably by NTP"
     )]
     Clock(String, u64),
     /// The person refused, or may not sign in.
@@ -151,19 +152,19 @@ pub async fn check(settings: &SignInSettings, now: Millis) -> Result<Option<Prob
     match tried.await {
         Ok(lifetime) => Ok((lifetime < MIN_LIFETIME).then(|| {
             let what = format!("the provider gives people only {lifetime} seconds to sign in");
-            Problem::new("sign_in.issuer", what, "let its device codes live for 10 minutes")
+            Problem::new("sign_in.issuer", what, "set the lifetime of its device codes to 10 minutes")
         })),
         Err(error @ ProviderError::Limited(_)) => {
             Ok(Some(Problem::new("sign_in.issuer", error.to_string(), "raise that limit at the provider")))
         }
         Err(error @ ProviderError::Client(..)) => {
-            let fix =
-                "correct the id, the secret or sign_in.auth_in_form, and let this client use the device flow";
+            let fix = "correct the client id, the secret or sign_in.auth_in_form, and allow this client to use \
+                 the device flow";
             Err(Problem::new("sign_in.client_id", error.to_string(), fix))
         }
         Err(error) => {
             let fix = match error {
-                ProviderError::Unreachable(..) => "correct the URL, or let this machine connect to it",
+                ProviderError::Unreachable(..) => "correct the URL, or allow this machine to connect to it",
                 _ => "compare [sign_in] with the settings at the provider",
             };
             Err(Problem::new("sign_in.issuer", error.to_string(), fix))
@@ -276,7 +277,7 @@ impl Provider {
         if url.starts_with("https://") || self.settings.issuer.starts_with("http://") {
             return Ok(());
         }
-        Err(self.unusable(format!("its {what} is not served by HTTPS")))
+        Err(self.unusable(format!("its {what} is not served over HTTPS")))
     }
 
     /// Returns the error for an answer that is no success.
@@ -309,7 +310,7 @@ impl Provider {
                 let found: Discovery = read(&body).map_err(|why| self.unusable(why))?;
                 if found.issuer != self.settings.issuer {
                     return Err(self.unusable(format!(
-                        "it calls itself {}; write that into sign_in.issuer",
+                        "it identifies itself as {}; set sign_in.issuer to that value",
                         found.issuer
                     )));
                 }
@@ -321,7 +322,7 @@ impl Provider {
     async fn device_endpoint(&self) -> Result<String, ProviderError> {
         let found = self.discovery().await?.device_authorization_endpoint.clone();
         found.ok_or_else(|| {
-            self.unusable("it does not offer the device flow; switch that on for this client".into())
+            self.unusable("it does not offer the device flow; enable the device flow for this client".into())
         })
     }
 

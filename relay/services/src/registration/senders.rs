@@ -26,7 +26,8 @@ const TIME_HEADER: &str = "posthouse-time";
 /// Header with the signature: HMAC-SHA256 of the time, a dot and the body, in hexadecimal.
 const SIGNATURE_HEADER: &str = "posthouse-signature";
 /// The advice for a mail server that cannot be reached.
-const CORRECT_ADDRESS: &str = "correct its address: smtps:// usually has port 465, smtp:// has 587 or 25";
+const CORRECT_ADDRESS: &str =
+    "correct its address: smtps:// usually uses port 465, and smtp:// uses 587 or 25";
 
 /// A code for a person.
 #[derive(Debug, Clone, Serialize)]
@@ -121,11 +122,12 @@ pub async fn check_mail(settings: &MailSettings, domain: &Domain) -> Result<(), 
 fn advice(error: &lettre::transport::smtp::Error) -> &'static str {
     let text = error.to_string();
     if text.contains("invalid peer certificate") {
-        "use the name that its certificate has, and add a private authority to those that this system trusts"
+        "use the host name in its certificate, and add any private certificate authority to this system's \
+         trust store"
     } else if text.contains("STARTTLS is not supported") {
         "switch on TLS at the server, or set codes.smtp_tls = false if you trust the network"
     } else if text.contains("No compatible authentication") {
-        "let the server offer the login PLAIN or LOGIN, or remove the user"
+        "enable PLAIN or LOGIN authentication on the server, or remove the user"
     } else if error.status().is_some_and(|code| code.to_string().starts_with("53")) {
         // RFC 4954, section 6.
         "correct the user or the password"
@@ -211,7 +213,7 @@ async fn command(words: &[String], message: &CodeMessage<'_>) -> Result<(), Send
         Ok(Ok(status)) if status.code().is_some() => Err(failed(&status)),
         Ok(Ok(signal)) => Err(unconfirmed(&signal)),
         Ok(Err(error)) => Err(unconfirmed(&error)),
-        Err(_) => Err(unconfirmed(&"it does not end in time")),
+        Err(_) => Err(unconfirmed(&"it did not finish in time")),
     }
 }
 

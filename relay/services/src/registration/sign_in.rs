@@ -96,7 +96,7 @@ impl SignIn {
             if all.len() >= MAX_PENDING {
                 return Err(ApiError::new(
                     Refusal::Busy,
-                    "too many people are signing in; try again in some minutes",
+                    "too many people are signing in; try again in a few minutes",
                 ));
             }
             all.insert(account, pending);
@@ -130,7 +130,7 @@ impl SignIn {
             }
             return Err(ApiError::new(
                 Refusal::NotFound,
-                "the sign-in has expired, or was not begun; begin again",
+                "the sign-in has expired or was never started; start again",
             ));
         };
         if early {
@@ -250,11 +250,16 @@ fn without_domain<'a>(written: &'a str, domains: &[Domain]) -> Option<&'a str> {
 /// Turns the name of a person at the provider into one of this relay.
 fn own_name(written: &str, domains: &[Domain]) -> ApiResult<AliasName> {
     let name = without_domain(written, domains).ok_or_else(|| {
-let why = format!("your name `{written}` belongs to another domain; ask the operator of the relay to add it to sign_in.name_domains");
-ApiError::new(Refusal::Policy, why)
-})?;
+        let why = format!(
+            "your name `{written}` belongs to another domain; ask your relay's administrator to add it to \
+     sign_in.name_domains"
+        );
+        ApiError::new(Refusal::Policy, why)
+    })?;
     names::alias_for(name).ok_or_else(|| {
-        let why = format!("your name `{written}` cannot be a name here; ask the operator of the relay");
+        let why = format!(
+            "your name `{written}` cannot be used as a name on this relay; ask your relay's administrator"
+        );
         ApiError::new(Refusal::Policy, why)
     })
 }
@@ -262,31 +267,33 @@ ApiError::new(Refusal::Policy, why)
 fn failed(error: &ProviderError) -> ApiError {
     match error {
         ProviderError::Refused => {
-            ApiError::new(Refusal::Policy, "the sign-in was refused; begin again, or ask your organisation")
+            ApiError::new(Refusal::Policy, "the sign-in was refused; start again, or ask your organisation")
         }
-        ProviderError::Expired => ApiError::new(Refusal::NotFound, "the sign-in has expired; begin again"),
+        ProviderError::Expired => ApiError::new(Refusal::NotFound, "the sign-in has expired; start again"),
         ProviderError::NotPermitted(_) => {
             tracing::warn!(%error, "a sign-in was refused");
             let why = format!(
-                "{error}; sign in with the account of your organisation, or ask the operator of the relay"
+                "{error}; sign in with your organisation's account, or ask your relay's administrator"
             );
             ApiError::new(Refusal::Policy, why)
         }
         ProviderError::Limited(_) => {
             tracing::error!(%error, "single sign-on fails");
-            let why = "your organisation's provider permits no more sign-ins at present; try again in an hour, and tell the operator of the relay";
+            let why = "your organisation's identity provider is not allowing more sign-ins right now; try again \
+                 in an hour, and tell your relay's administrator";
             ApiError::new(Refusal::Busy, why)
         }
         ProviderError::Clock(..) => {
             tracing::error!(%error, "single sign-on fails");
-            let why = "the clocks of the relay and of your organisation's sign-in differ; tell the operator of the relay";
+            let why = "the clocks of the relay and of your organisation's identity provider differ; tell your \
+                 relay's administrator";
             ApiError::new(Refusal::Busy, why)
         }
         error => {
             tracing::error!(%error, "single sign-on fails");
             ApiError::new(
                 Refusal::Busy,
-                "signing in does not work at present; try again later, or tell the operator",
+                "signing in is not working right now; try again later, or tell your relay's administrator",
             )
         }
     }

@@ -26,7 +26,7 @@ pub(crate) enum Disconnect {
 
 impl Disconnect {
     pub(crate) fn malformed(code: CloseCode, rule: &str, what: impl std::fmt::Display) -> Self {
-        Self::Violation(code, format!("{rule}: {what}; this is an error of the client, update it"))
+        Self::Violation(code, format!("{rule}: {what}; this is a bug in the client, so update it"))
     }
 
     /// A valid frame that is not allowed in the current state.
@@ -35,20 +35,20 @@ impl Disconnect {
     }
 
     pub(crate) fn revoked() -> Self {
-        let why = "this device was revoked: what it has stored remains readable, but it receives nothing new";
+        let why = "this device was revoked: its stored messages remain readable, but it receives nothing new";
         Self::Refused(Refusal::DeviceRevoked, why.into())
     }
 
     pub(crate) fn deleted() -> Self {
-        let why = "the account was deleted: what this device has stored remains readable, but it receives \
-                   nothing new";
+        let why = "the account was deleted: this device's stored messages remain readable, but it receives \
+             nothing new";
         Self::Refused(Refusal::AccountDeleted, why.into())
     }
 
     pub(crate) fn suspended() -> Self {
         Self::Refused(
             Refusal::Policy,
-            "the operator of this relay has suspended the account, or this device".into(),
+            "your relay's administrator has suspended the account or this device".into(),
         )
     }
 
@@ -136,7 +136,7 @@ pub(crate) fn decode(message: Option<Result<Message, axum::Error>>) -> Result<In
         Some(Ok(Message::Binary(bytes))) => Up::from_cbor(&bytes).map(Incoming::Frame).map_err(|fault| {
             Disconnect::Violation(
                 close_code::INVALID,
-                format!("{fault}; this is an error of the client, update it"),
+                format!("{fault}; this is a bug in the client, so update it"),
             )
         }),
     }

@@ -412,7 +412,7 @@ impl Wakes {
             return Err(wrong("a URL or a key has the wrong length"));
         }
         if !INTERVALS.contains(&settings.every_minutes) {
-            return Err(wrong("the interval is 0, 5, 15 or 60 minutes"));
+            return Err(wrong("the interval must be 0, 5, 15 or 60 minutes"));
         }
         let is_time = |minute: u32| minute < WEEK;
         let quiet = &settings.quiet;
@@ -420,7 +420,7 @@ impl Wakes {
             return Err(ApiError::new(Refusal::TooLarge, "there are too many quiet times or rooms"));
         }
         if !quiet.iter().all(|quiet| is_time(quiet.from) && is_time(quiet.to) && quiet.from != quiet.to) {
-            return Err(wrong("a quiet time goes from one minute of the week to another"));
+            return Err(wrong("a quiet time must start and end at two different minutes of the week"));
         }
         let device = Device::new(settings, WakeState::default(), None);
         let text = serde_json::to_string(&*device.settings)
@@ -450,7 +450,7 @@ impl Wakes {
         let hop = |name: &str, ok, detail: String| WakeHop { name: name.into(), ok, detail };
         let Some(settings) = self.0.devices.lock().all.get(who).map(|device| Arc::clone(&device.settings))
         else {
-            let detail = "this device has not said how to wake it".to_owned();
+            let detail = "this device has not registered for wake-ups".to_owned();
             return Ok(WakeTestResponse { hops: vec![hop("relay", false, detail)] });
         };
         let relay = hop("relay", true, "it knows how to wake this device".into());
@@ -461,12 +461,12 @@ impl Wakes {
         let host = host(&settings.target);
         let service = match self.0.sender.send(&settings.target, (self.0.clock)()).await {
             WakeOutcome::Sent => {
-                hop(name, true, format!("{host} has taken the wake-up; it should arrive in some seconds"))
+                hop(name, true, format!("{host} has accepted the wake-up; it should arrive in a few seconds"))
             }
             WakeOutcome::Gone => hop(
                 name,
                 false,
-                format!("{host} does not know this device any more: register it there again"),
+                format!("{host} no longer knows this device: register the device there again"),
             ),
             WakeOutcome::Later { why, .. } | WakeOutcome::Refused(why) => {
                 hop(name, false, format!("{host}: {why}"))

@@ -103,7 +103,7 @@ impl Tx {
             }
         }
         if open.is_empty() {
-            let why = "too many cards wait for that account".to_owned();
+            let why = "too many cards are queued for that account".to_owned();
             return Ok(PlaceOutcome::Refused(ItemRefusal::Quota, why));
         }
         let card = CardDelivery { origin: origin.clone(), sealed: item.sealed, received: now };

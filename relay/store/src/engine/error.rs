@@ -10,7 +10,7 @@ use sqlx::postgres::{PgDatabaseError, PgSeverity};
 pub enum StoreError {
     /// Another relay uses the data folder.
     #[error(
-        "the data folder {} is in use by another relay: stop that one, or give this one another folder with \
+        "the data folder {} is in use by another relay: stop that relay, or choose another folder with \
          --data",
         .0.display()
     )]
@@ -39,15 +39,15 @@ pub enum StoreError {
     Gone(PathBuf),
     /// The database exists, and the manifests of its relay are missing.
     #[error(
-        "the folder `manifests` in {} is missing or empty, but the relay has served before: restore it from \
-         a backup, because clients and other relays refuse new signatures without it; if there is no backup, \
+        "the folder `manifests` in {} is missing or empty, but the relay has run before: restore it from a \
+         backup, because clients and other relays refuse new signatures without it; if there is no backup, \
          start again with a new data folder",
         .0.display()
     )]
     Unsigned(PathBuf),
     /// The data folder belongs to a relay of another domain.
     #[error(
-        "the data folder {} belongs to the relay of {found}, not of {wanted}: restore the old domain, or use \
+        "the data folder {} belongs to the relay {found}, not to {wanted}: restore the old domain, or use \
          another folder",
         .folder.display()
     )]
@@ -60,12 +60,12 @@ pub enum StoreError {
         wanted: Domain,
     },
     /// Another node has taken over the store. This node must not write any more.
-    #[error("another node has taken over this relay's store: this node can write no more")]
+    #[error("another node has taken over this relay's store: this node can no longer write")]
     Fenced,
     /// The connection to PostgreSQL has failed.
     #[error(
-        "PostgreSQL cannot be reached ({why}, tried to {doing}): check that its primary and a standby run, \
-         and `store.url`, with TLS also its `sslrootcert`"
+        "PostgreSQL cannot be reached ({why}, tried to {doing}): check that its primary and a standby are \
+         running, and check `store.url`, including `sslrootcert` if you use TLS"
     )]
     Unreachable {
         /// The failed operation.
@@ -78,8 +78,8 @@ pub enum StoreError {
     Unusable(String),
     /// The data folder has no store, because that is in PostgreSQL.
     #[error(
-        "the store of {} is in PostgreSQL: set `store.url`; to bring the store back, or to complete an interrupted \
-         move, then run `posthouse-relay migrate --to sqlite`",
+        "the store of {} is in PostgreSQL: set `store.url`; to move the store back or to complete an \
+         interrupted move, also run `posthouse-relay migrate --to sqlite`",
         .0.display()
     )]
     InPostgres(PathBuf),
@@ -134,8 +134,8 @@ pub enum StoreError {
     },
     /// Stored data is invalid.
     #[error(
-        "the relay's data is damaged ({0}): check the system's log for errors of the disk, fix them and \
-         restart the relay; if this happens again, restore the data folder from a backup"
+        "the relay's data is damaged ({0}): check the system's log for disk errors, fix them and restart \
+         the relay; if this happens again, restore the data folder from a backup"
     )]
     Damaged(String),
 }
@@ -153,16 +153,22 @@ const SQLITE_FULL: i32 = 13;
 const SQLITE_NOTADB: i32 = 26;
 
 /// What to do about a pooler between the relay and PostgreSQL.
-pub(crate) const WITHOUT_POOLER: &str = "name PostgreSQL's own address and port in `store.url`";
+pub(crate) const WITHOUT_POOLER: &str = "put PostgreSQL's own address and port in `store.url`";
 /// Words of rustls for a certificate that it refuses, and what to do. `psql` takes all but the first.
 const CERTIFICATE_FAULTS: [(&str, &str); 4] = [
-    ("UnknownIssuer", "name the certificate of its authority with `sslrootcert` in `store.url`"),
+    ("UnknownIssuer", "set `sslrootcert` in `store.url` to the certificate of the authority that issued it"),
     (
         "not valid for name",
         "give it a subjectAltName with the host in `store.url`; its common name does not count",
     ),
-    ("UnsupportedCertVersion", "issue it again with a subjectAltName, which makes it one of X.509 version 3"),
-    ("CaUsedAsEndEntity", "it is that of an authority; issue one for the server, with a subjectAltName"),
+    (
+        "UnsupportedCertVersion",
+        "reissue it with a subjectAltName, which makes it an X.509 version 3 certificate",
+    ),
+    (
+        "CaUsedAsEndEntity",
+        "it is a certificate authority's own certificate; issue a server certificate with a subjectAltName",
+    ),
 ];
 
 impl StoreError {
@@ -190,7 +196,7 @@ impl StoreError {
             let why = error.to_string();
             return Some(match CERTIFICATE_FAULTS.iter().find(|(words, _)| why.contains(words)) {
                 Some((_, fix)) => {
-                    Self::Unusable(format!("the certificate of PostgreSQL is refused ({why}): {fix}"))
+                    Self::Unusable(format!("the PostgreSQL certificate was rejected ({why}): {fix}"))
                 }
                 None => Self::Unreachable { doing, why },
             });

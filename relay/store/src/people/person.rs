@@ -94,7 +94,7 @@ pub struct PeopleFilter {
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum PersonConflict {
     /// There is no such person.
-    #[error("this person does not exist any more")]
+    #[error("this person no longer exists")]
     Unknown,
     /// Another person or a deleted account has the name.
     #[error("the name {0} is taken")]

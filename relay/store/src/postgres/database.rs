@@ -133,7 +133,7 @@ fn take_schema(url: &mut Url) -> Result<Option<String>, String> {
     let (mut schemas, others): (Vec<_>, Vec<_>) =
         url.query_pairs().into_owned().partition(|(name, _)| name == "schema");
     if others.iter().any(|(name, _)| !PARAMETERS.contains(&name.as_str())) {
-        return Err(format!("it has another parameter than schema, {}", PARAMETERS.join(", ")));
+        return Err(format!("it has a parameter other than schema, {}", PARAMETERS.join(", ")));
     }
     url.query_pairs_mut().clear().extend_pairs(others);
     let Some((_, schema)) = schemas.pop() else { return Ok(None) };
@@ -141,7 +141,7 @@ fn take_schema(url: &mut Url) -> Result<Option<String>, String> {
     if is_plain && (1..=MAX_SCHEMA).contains(&schema.len()) {
         Ok(Some(schema))
     } else {
-        Err(format!("the name of a schema has at most {MAX_SCHEMA} small letters, digits and underscores"))
+        Err(format!("a schema name may have at most {MAX_SCHEMA} lowercase letters, digits and underscores"))
     }
 }
 

@@ -44,9 +44,9 @@ const READERS: &str = "WITH readers AS (
 const VERIFIED_IN_PART: Finding = Finding {
     condition: "",
     is_urgent: false,
-    what: "the name in PostgreSQL's certificate is not checked, so others can pose as the database, \
-           also with a certificate of a public authority",
-    fix: "write sslmode=verify-full in the URL",
+    what: "the name in PostgreSQL's certificate is not checked, so others can pose as the database, even \
+         with a certificate of a public authority",
+    fix: "set sslmode=verify-full in the URL",
 };
 
 const FINDINGS: &[Finding] = &[
@@ -91,26 +91,26 @@ const FINDINGS: &[Finding] = &[
                     LEFT JOIN pg_stat_replication ON TRUE GROUP BY names)"#,
         is_urgent: true,
         what: "too few of the connected standbys match synchronous_standby_names, so no message can be accepted",
-        fix: "start the standbys that it names, or correct it or their application_name",
+        fix: "start the listed standbys, or correct synchronous_standby_names or their application_name",
     },
     Finding {
         condition: "current_setting('synchronous_standby_names') <> '' AND (SELECT count(*) FROM standbys) = 1",
         is_urgent: true,
         what: "only one standby is connected to PostgreSQL, and without it no message can be accepted",
-        fix: "start a second one",
+        fix: "start a second standby",
     },
     Finding {
         condition: "EXISTS (SELECT 1 FROM others WHERE coalesce(sync_state <> 'async', \
                     position('*' IN current_setting('synchronous_standby_names')) > 0))",
         is_urgent: true,
         what: "an archiver or a subscriber confirms commits in place of a standby, so a fail-over loses accepted messages",
-        fix: "name only the standbys in synchronous_standby_names, as in 'ANY 1 (db1, db2, db3)'",
+        fix: "list only the standbys in synchronous_standby_names, as in 'ANY 1 (db1, db2, db3)'",
     },
     Finding {
         condition: "position('*' IN current_setting('synchronous_standby_names')) > 0",
         is_urgent: false,
         what: "with `*` in synchronous_standby_names, any archiver or subscriber counts as a standby",
-        fix: "name the standbys, as in 'ANY 1 (db1, db2, db3)'",
+        fix: "list the standbys, as in 'ANY 1 (db1, db2, db3)'",
     },
     Finding {
         condition: "current_setting('autovacuum') = 'off'",
@@ -129,7 +129,7 @@ const FINDINGS: &[Finding] = &[
         condition: "NOT (inet_client_addr() << '127.0.0.0/8' OR inet_client_addr() = '::1') \
                     AND NOT (SELECT ssl FROM pg_stat_ssl WHERE pid = pg_backend_pid())",
         is_urgent: false,
-        what: "the connection to PostgreSQL is not encrypted, and shows who writes to which room",
+        what: "the connection to PostgreSQL is not encrypted, and exposes who sends messages to which room",
         fix: "add sslmode=verify-full to the URL, and sslrootcert=/path/of/ca.pem unless a public authority has signed the certificate",
     },
 ];
@@ -162,11 +162,16 @@ impl Health {
     pub fn node_problems(&self) -> Vec<(String, &'static str)> {
         let mut problems = Vec::new();
         if self.nodes.len() == 1 {
-            problems.push(("only one node runs, so none can take over".into(), "start another one"));
+            problems.push((
+                "only one node is running, so no other node can take over".into(),
+                "start another node",
+            ));
         }
         if self.nodes.iter().any(|node| node.version != self.nodes[0].version) {
-            problems
-                .push(("the nodes have different versions".into(), "complete the upgrade, the owner last"));
+            problems.push((
+                "the nodes have different versions".into(),
+                "complete the upgrade, upgrading the owner last",
+            ));
         }
         let mut values = BTreeMap::<&str, Vec<(&str, &str)>>::new();
         for node in &self.nodes {
@@ -176,8 +181,11 @@ impl Health {
         }
         for (key, found) in values.iter().filter(|(_, found)| found.iter().any(|one| one.0 != found[0].0)) {
             let found: Vec<_> = found.iter().map(|(value, node)| format!("`{value}` at {node}")).collect();
-            let what =
-                format!("the nodes differ in {key} ({}), so it changes with the owner", found.join(", "));
+            let what = format!(
+                "the nodes have different values for {key} ({}), so the setting changes when the owner \
+                     changes",
+                found.join(", ")
+            );
             problems.push((what, "give all nodes the same configuration, and restart them"));
         }
         problems

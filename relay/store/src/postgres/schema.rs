@@ -71,7 +71,8 @@ pub(super) async fn check_domain(conn: &mut Connection, domain: &Domain) -> Resu
         return Ok(());
     }
     Err(StoreError::Unusable(format!(
-        "the database belongs to the relay of {found}, not of {domain}: correct `domain`, or name another database in `store.url`"
+        "the database belongs to the relay {found}, not to {domain}: correct `domain`, or set `store.url` \
+         to another database"
     )))
 }
 

@@ -29,7 +29,8 @@ impl Postgres {
         let claim = "BEGIN; UPDATE lease SET state = 'arriving' WHERE state <> 'active' \
                      OR (term = 0 AND NOT EXISTS (SELECT 1 FROM owner)) RETURNING 1";
         if to.script(claim).await.map_err(failed)?.is_empty() {
-            let why = "the database has a store already, and nothing is overwritten: name an empty database in `store.url`";
+            let why = "the database already has a store, which will not be overwritten: set `store.url` to an \
+                 empty database";
             return Err(StoreError::Unusable(why.into()));
         }
         schema::migrate(&mut to).await?;

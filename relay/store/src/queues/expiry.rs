@@ -17,7 +17,7 @@ use crate::types::{ExpiredCounts, LaneId};
 const CHUNK: i64 = 512;
 
 /// Detail of the notice to the sender of an expired message.
-const EXPIRED_DETAIL: &str = "nobody fetched it within the retention time";
+const EXPIRED_DETAIL: &str = "no one fetched it within the retention period";
 
 /// Deletes rows that have their own time of expiry.
 const DELETE_ENDED: [&str; 3] = [

@@ -176,7 +176,7 @@ impl Tx {
             self.send(relay, LaneClass::Messages, id).await?;
         }
         for relay in behind {
-            let why = "too many messages already wait for that relay: send it again later";
+            let why = "too many messages are already queued for that relay: send it again later";
             self.notify_sender(now, submitter, room, relay, Failure::Quota, why).await?;
         }
         if full > 0 {
@@ -223,7 +223,7 @@ fn check_submit(
         return Err((Refusal::NotMember, format!("this device is not in room {}", submit.room)));
     }
     if room.closed {
-        return Err((Refusal::Policy, format!("the operator of {own} has closed this chat")));
+        return Err((Refusal::Policy, format!("the administrator of {own} has closed this chat")));
     }
     if submit.epoch != room.epoch {
         let why = format!(

@@ -60,7 +60,10 @@ async fn a_hello_binds_the_vault_and_a_copy_of_it_is_rolled_back() {
         assert!(matches!(told, HelloOutcome::RolledBack(_)), "{told:?}");
     }
     let told = world.store.hello(alice, &hello(2, 0, 2)).await.unwrap();
-    assert!(matches!(&told, HelloOutcome::RolledBack(why) if why.contains("enrol it")), "{told:?}");
+    assert!(
+        matches!(&told, HelloOutcome::RolledBack(why) if why.contains("link it to the account")),
+        "{told:?}"
+    );
 }
 
 #[tokio::test]

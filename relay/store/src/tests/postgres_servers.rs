@@ -141,7 +141,10 @@ async fn nodes_report_their_settings_unless_the_tables_are_older() -> Result<()>
         Ok(database.health(&own()).await?.node_problems().into_iter().map(|(what, _)| what).collect())
     };
     let said = problems("closed").await?;
-    ensure!(said.starts_with("the nodes differ in registration (`open` at one, `closed` at two)"), "{said}");
+    ensure!(
+        said.starts_with("the nodes have different values for registration (`open` at one, `closed` at two)"),
+        "{said}"
+    );
     ensure!(problems("open").await?.is_empty());
 
     server.sql("DROP TABLE node_settings, upkeep; UPDATE lease SET version = 24").await?;

@@ -16,16 +16,16 @@ pub struct KeySummary {
     pub public: String,
     /// The PeerId of a node key.
     pub peer_id: Option<String>,
-    /// Time since which it has been in use, if known; milliseconds since 1970.
+    /// Start of the key's use, if known, in milliseconds since 1970.
     pub since: Option<u64>,
-    /// End of its validity, milliseconds since 1970. `None` means until it is replaced.
+    /// End of the key's validity, in milliseconds since 1970. `None` means that it is valid until it is replaced.
     pub until: Option<u64>,
 }
 
 /// The report about all keys.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct KeysReport {
-    /// The position of the newest manifest. `None` if the relay never served.
+    /// The number of the newest manifest. `None` if the relay has never run.
     pub manifest: Option<u64>,
     /// The keys.
     pub keys: Vec<KeySummary>,
@@ -42,9 +42,9 @@ pub struct KeyReplacement {
     pub after: String,
     /// The PeerId of a new node key.
     pub peer_id: Option<String>,
-    /// End of the old key's validity, milliseconds since 1970.
+    /// End of the old key's validity, in milliseconds since 1970.
     pub until: Option<u64>,
-    /// The position of the manifest that names the new key. `None` if the relay never served.
+    /// The number of the manifest that lists the new key. `None` if the relay has never run.
     pub manifest: Option<u64>,
     /// Whether the relay is running and already uses the new key.
     pub running: bool,

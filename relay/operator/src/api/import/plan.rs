@@ -135,7 +135,9 @@ impl Planner {
             namesakes.filter(|at| row.sign_in.is_none() || self.relay.people[**at].sign_in.is_none());
         match (found.next(), found.next()) {
             (only, None) => Ok(only.copied()),
-            _ => Err(ControlFailure::refused("several people have this name; say which in a column `Alias`")),
+            _ => Err(ControlFailure::refused(
+                "several people have this name; identify the person in an `Alias` column",
+            )),
         }
     }
 
@@ -152,18 +154,18 @@ impl Planner {
         let why = if deactivated.is_some() {
             format!("{name} is deactivated; remove the row, or restore them first")
         } else if alias.is_some_and(|alias| alias != name) {
-            format!("this sign-in belongs to {name}; correct it, or the alias")
+            format!("this sign-in belongs to {name}; correct the sign-in or the alias")
         } else if row.sign_in.is_some() && sign_in.is_some() && row.sign_in != *sign_in {
-            format!("{name} has another sign-in; correct it, or the alias")
+            format!("{name} has a different sign-in; correct the sign-in or the alias")
         } else if guest_until.is_some() && !by_sign_in {
-            format!("{name} is a guest; if this is somebody else, give another name in a column `Alias`")
+            format!("{name} is a guest; if this is someone else, enter a different name in an `Alias` column")
         } else if account.is_some() && alias.is_none() && row.sign_in.is_some() && !by_sign_in {
             may_be(name)
         } else if let Some(other) =
             earlier.filter(|other| other.full_name.to_lowercase() != row.full_name.to_lowercase())
         {
             format!(
-                "line {} has this sign-in or alias with another name; give each person their own",
+                "line {} uses this sign-in or alias with a different name; give each person their own",
                 other.line
             )
         } else {
@@ -184,7 +186,8 @@ impl Planner {
         // With a number instead, an old file would invite those who have left.
         if self.relay.deleted.contains(&name) {
             let why = format!(
-                "the account {name} was deleted; remove the row, or give another name in a column `Alias`"
+                "the account {name} was deleted; remove the row, or enter a different name in an `Alias` \
+                 column"
             );
             return Err(ControlFailure::refused(why));
         }
@@ -202,7 +205,7 @@ impl Planner {
             let number = self.numbers.entry(wanted.clone()).or_insert(1);
             *number += 1;
             name = format!("{wanted}{number}").parse().map_err(ControlFailure::refused)?;
-            row.remark = Some(format!("{wanted} is somebody else"));
+            row.remark = Some(format!("{wanted} is taken by someone else"));
         }
         Ok(name)
     }
@@ -249,9 +252,9 @@ impl Planner {
         if first.outcome == RowOutcome::Unchanged && (step.is_edited || !step.joins.is_empty()) {
             first.outcome = RowOutcome::Changed;
             if is_unproven {
-                first
-                    .remark
-                    .get_or_insert_with(|| format!("check that the account {} is this person", person.name));
+                first.remark.get_or_insert_with(|| {
+                    format!("check that the account {} belongs to this person", person.name)
+                });
             }
         }
     }
@@ -262,11 +265,12 @@ fn ensure_person(row: &Row) -> Result<(), ControlFailure> {
     let name = fields::full_name(&row.full_name)?.to_lowercase();
     let is_total = name.split(' ').next().is_some_and(|word| TOTALS.contains(&word));
     let why = if row.is_too_wide {
-        "it has more cells than the header; put a cell that contains the separator in quotation marks"
+        "the row has more cells than the header; put quotation marks around any cell that contains the \
+         separator"
     } else if !name.contains(char::is_alphabetic) {
-        "it has no name"
+        "the row has no name"
     } else if row.alias.is_empty() && !row.sign_in.contains('@') && (is_total || name.contains([':', '#'])) {
-        "it looks like a remark; if it is a person, fill in a column `Alias`"
+        "the row looks like a comment; if it is a person, fill in an `Alias` column"
     } else {
         return Ok(());
     };
@@ -274,7 +278,10 @@ fn ensure_person(row: &Row) -> Result<(), ControlFailure> {
 }
 
 fn may_be(name: &AliasName) -> String {
-    format!("{name} exists, and may be this person; write that name or another one in a column `Alias`")
+    format!(
+        "{name} already exists and may be this person; enter that name or a different one in an `Alias` \
+         column"
+    )
 }
 
 fn requested_alias(row: &Row) -> Result<Option<AliasName>, ControlFailure> {

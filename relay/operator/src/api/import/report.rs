@@ -12,11 +12,11 @@ pub struct ImportReport {
     pub rows: Vec<ImportedRow>,
     /// Teams that did not exist.
     pub new_teams: Vec<String>,
-    /// Headings of the columns that are not read.
+    /// Headings of the ignored columns.
     pub ignored_columns: Vec<String>,
     /// Number of people who get a link.
     pub invited: usize,
-    /// Number of people who get none, because their earlier link is still valid.
+    /// Number of people who get no new link because their earlier link is still valid.
     pub invited_before: usize,
     /// The new links as a CSV file; empty in a preview.
     pub links_csv: String,
@@ -25,37 +25,37 @@ pub struct ImportReport {
 /// A row of the spreadsheet.
 #[derive(Default, Serialize, Deserialize, ToSchema)]
 pub struct ImportedRow {
-    /// Its line in the file, from 1.
+    /// The row's line number in the file, starting at 1.
     pub line: u64,
-    /// What becomes of it.
+    /// The outcome for the row.
     pub outcome: RowOutcome,
-    /// The alias of its person; empty if it is skipped.
+    /// The person's address. Empty if the row is skipped.
     pub alias: String,
-    /// Their full name.
+    /// The person's full name.
     pub full_name: String,
-    /// Their sign-in.
+    /// The person's sign-in.
     pub sign_in: Option<String>,
-    /// The teams that it names.
+    /// The teams that the row lists.
     pub teams: Vec<String>,
-    /// Why it is skipped, or what the operator should check.
+    /// Why the row is skipped, or what the operator should check.
     pub remark: Option<String>,
     /// The new invitation.
     pub link: Option<String>,
 }
 
-/// What becomes of a row.
+/// The outcome for a row.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "kebab-case")]
 pub enum RowOutcome {
-    /// It adds a person.
+    /// The row adds a person.
     New,
-    /// It gives a person another full name, a sign-in, or further teams.
+    /// The row changes a person's full name, or adds a sign-in or teams.
     Changed,
-    /// The relay has all that it says.
+    /// The relay already has everything in the row.
     Unchanged,
-    /// An earlier row has the same person, who gets the teams of both.
+    /// An earlier row has the same person, who gets the teams of both rows.
     Duplicate,
-    /// It cannot be used.
+    /// The row cannot be used.
     #[default]
     Skipped,
 }

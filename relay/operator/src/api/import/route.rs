@@ -31,10 +31,10 @@ const MAX_BODY: usize = MAX_FILE / 2 * 3;
 pub struct ImportRequest {
     /// A CSV or TSV file, in base64 with padding.
     pub file: String,
-    /// Whether to store it. Otherwise the answer is a preview.
+    /// Whether to apply the import. Otherwise the response is a preview.
     #[serde(default)]
     pub apply: bool,
-    /// Whether to replace the links that people of the file have not used yet.
+    /// Whether to replace the unused links of the people in the file.
     #[serde(default)]
     pub new_links: bool,
 }
@@ -43,10 +43,10 @@ pub(in crate::api) fn routes() -> OpenApiRouter<Administration> {
     OpenApiRouter::default().routes(routes!(import)).layer(DefaultBodyLimit::max(MAX_BODY))
 }
 
-/// Adds the people and teams of a spreadsheet, and invites those who have neither an account nor a valid link.
+/// Imports people and teams from a spreadsheet, and invites everyone who has neither an account nor a valid link.
 #[utoipa::path(
     post, path = "/imports", operation_id = "importPeople", request_body = ImportRequest,
-    responses((status = 200, description = "What was done, or would be.", body = ImportReport))
+    responses((status = 200, description = "What was done, or would be done.", body = ImportReport))
 )]
 async fn import(
     State(admin): State<Administration>,
@@ -115,7 +115,7 @@ async fn write(store: &Store, step: &Step) -> Result<(), ControlFailure> {
     };
     if let Some(conflict) = conflict {
         return Err(ControlFailure::refused(format!(
-            "the people have changed during the import ({conflict}); repeat it"
+            "the list of people changed during the import ({conflict}); run the import again"
         )));
     }
     if !step.joins.is_empty() {

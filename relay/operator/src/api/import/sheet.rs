@@ -47,8 +47,8 @@ pub(super) enum SheetError {
     #[error("a file may have at most {MAX_ROWS} rows and {most} MiB; import it in parts", most = MAX_FILE >> 20)]
     TooLarge,
     #[error(
-        "the file has no header; above the people, add a row with `Name`, or `First name` and `Last name`, and if you have them \
-         `E-mail`, `Teams` and `Alias`"
+        "the file has no header; add a first row with the columns `Name` (or `First name` and `Last \
+         name`), and optionally `E-mail`, `Teams` and `Alias`"
     )]
     NoHeader,
     #[error("line {0} has a quotation mark that is not closed; remove or close it")]

@@ -23,8 +23,7 @@ use crate::peers::facts::{PardonResult, PeerDetail, PeerSummary, RuleChange};
 
 #[derive(Debug, Subcommand)]
 pub(super) enum PeersCommand {
-    /// List the other relays: state of the connection, waiting items and their age, and the last
-    /// error.
+    /// List the other relays with their connection state, queued items and their age, and the last error.
     List {
         #[command(flatten)]
         common: OutputOptions,
@@ -34,28 +33,27 @@ pub(super) enum PeersCommand {
         #[command(flatten)]
         about: PeerOptions,
     },
-    /// Allow a relay, whatever the policy in the configuration says. Takes effect at once.
+    /// Allow a relay, regardless of the configured policy. Takes effect immediately.
     Allow {
         #[command(flatten)]
         about: PeerOptions,
     },
-    /// Deny a relay, whatever the policy in the configuration says. Takes effect at once. Items
-    /// that wait for it are kept.
+    /// Deny a relay, regardless of the configured policy. Takes effect immediately. Items queued for that relay are kept.
     Deny {
         #[command(flatten)]
         about: PeerOptions,
     },
-    /// Remove the rule for a relay, so that the policy in the configuration applies again.
+    /// Remove the rule for a relay, so that the configured policy applies again.
     Forget {
         #[command(flatten)]
         about: PeerOptions,
     },
-    /// Trust the current manifest of a relay instead of the known one. Ask its operator first.
+    /// Trust a relay's current manifest instead of the pinned one. Ask that relay's operator first.
     Repin {
         #[command(flatten)]
         about: PeerOptions,
     },
-    /// Forgive a relay its rule violations: it is no longer slowed or cut off.
+    /// Clear a relay's rule violations, so that it is no longer slowed or cut off.
     Pardon {
         #[command(flatten)]
         about: PeerOptions,

@@ -24,8 +24,10 @@ pub(super) fn changed(changed: &RuleChange) -> String {
         return format!("{domain} is allowed: {why}");
     }
     let waiting = match changed.waiting {
-        0 => "nothing waits for it".to_owned(),
-        items => format!("{items} items wait for it; they are kept until you allow it again or they expire"),
+        0 => "nothing is queued for it".to_owned(),
+        items => {
+            format!("{items} items are queued for it; they are kept until you allow it again or they expire")
+        }
     };
     format!("{domain} is denied: {why}; {waiting}")
 }
@@ -53,7 +55,7 @@ pub(super) fn detail(detail: &PeerDetail, now: Millis) -> String {
         text.line("waiting", &format!("{} on {}{oldest}", lane.items, lane.class));
     }
     for lane in &detail.arrived {
-        text.line("came", &format!("{} on {}, the last {}", lane.items, lane.class, utc(lane.last)));
+        text.line("received", &format!("{} on {}, the last {}", lane.items, lane.class, utc(lane.last)));
     }
     if let Some(hello) = &detail.hello {
         let how = if hello.ahead_ms < 0 { "behind" } else { "ahead" };
@@ -109,7 +111,9 @@ pub(super) fn detail(detail: &PeerDetail, now: Millis) -> String {
 
 fn treatment(conduct: &PeerConduct) -> String {
     let how = match (conduct.treatment.as_str(), conduct.until) {
-        ("cut-off", Some(until)) => format!("CUT OFF until {}; `peers pardon` ends this now", utc(until)),
+        ("cut-off", Some(until)) => {
+            format!("CUT OFF until {}; `peers pardon` lifts this immediately", utc(until))
+        }
         ("slowed", _) => format!("slowed ({} points, cut off at 400)", conduct.points),
         _ => format!("treated normally ({} points, slowed at 100)", conduct.points),
     };
@@ -121,16 +125,16 @@ fn treatment(conduct: &PeerConduct) -> String {
 pub(super) fn pardoned(pardoned: &PardonResult) -> String {
     let domain = &pardoned.domain;
     if pardoned.anything {
-        format!("{domain} is forgiven: it is neither slowed nor cut off")
+        format!("{domain} is pardoned: it is neither slowed nor cut off")
     } else {
-        format!("{domain} has broken no rule that this relay remembers")
+        format!("{domain} has no recorded rule violations")
     }
 }
 
 fn long_state(now_is: &PeerState, now: Millis) -> String {
     match now_is {
         PeerState::Connected { via, address, called } => {
-            let called = if called == "them" { "it connected" } else { "this relay connected" };
+            let called = if called == "them" { "incoming" } else { "outgoing" };
             format!("connected via {via}, {address} ({called})")
         }
         other => state(other, now),

@@ -44,12 +44,14 @@ impl StorageError {
             ErrorKind::StorageFull | ErrorKind::QuotaExceeded | ErrorKind::FileTooLarge => {
                 (Self::Full, "free some space there, or raise the limit")
             }
-            ErrorKind::PermissionDenied => (Self::Denied, "give the folder to the user that runs the relay"),
+            ErrorKind::PermissionDenied => {
+                (Self::Denied, "make the relay's system user the owner of the folder")
+            }
             ErrorKind::ReadOnlyFilesystem => {
-                (Self::Denied, "make the disk writable; after an error of the disk, check it first")
+                (Self::Denied, "make the disk writable; after a disk error, check the disk first")
             }
             ErrorKind::NotFound | ErrorKind::NotADirectory => {
-                (Self::Unreachable, "mount its disk; if somebody removed the folder, restart the relay")
+                (Self::Unreachable, "mount its disk; if someone removed the folder, restart the relay")
             }
             ErrorKind::TimedOut
             | ErrorKind::StaleNetworkFileHandle
@@ -57,7 +59,7 @@ impl StorageError {
             | ErrorKind::NetworkUnreachable
             | ErrorKind::NetworkDown
             | ErrorKind::NotConnected => (Self::Unreachable, "check the server that the folder is on"),
-            _ => (Self::Other, "check the disk, and the limit for open files"),
+            _ => (Self::Other, "check the disk and the open file limit"),
         };
         kind(Failure { doing, what: error.to_string(), fix: fix.into() })
     }

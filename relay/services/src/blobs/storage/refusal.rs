@@ -20,9 +20,9 @@ pub(super) fn explain(doing: String, error: &Error) -> StorageError {
     }
     let answer = Answer::of(error);
     let (kind, fix): (fn(Failure) -> StorageError, _) = match (answer.code.as_str(), answer.status) {
-        ("InvalidAccessKeyId", _) => (StorageError::Denied, "correct the id of the access key"),
+        ("InvalidAccessKeyId", _) => (StorageError::Denied, "correct the access key id"),
         ("SignatureDoesNotMatch", _) => (StorageError::Denied, "correct the secret of the access key"),
-        ("RequestTimeTooSkewed", _) => (StorageError::Denied, "set the clock of this machine, best by NTP"),
+        ("RequestTimeTooSkewed", _) => (StorageError::Denied, "set this machine's clock, preferably by NTP"),
         ("NoSuchBucket", _) => (StorageError::Other, "create the bucket, or correct its name in media.store"),
         ("AuthorizationHeaderMalformed" | "InvalidRegionName", _) | (_, 300..=399) => {
             (StorageError::Other, "set media.region to the region of the bucket")
@@ -34,8 +34,8 @@ pub(super) fn explain(doing: String, error: &Error) -> StorageError {
             StorageError::Denied,
             "allow the access key to list the bucket, and to read, write and delete objects in it",
         ),
-        (_, 408 | 429 | 500..) => (StorageError::Unreachable, "wait, or look into the log of the service"),
-        _ => (StorageError::Other, "check [media], and the log of the service"),
+        (_, 408 | 429 | 500..) => (StorageError::Unreachable, "wait, or check the storage service's log"),
+        _ => (StorageError::Other, "check [media] and the storage service's log"),
     };
     kind(Failure { doing, what: answer.what, fix: fix.into() })
 }

@@ -78,7 +78,7 @@ pub(super) fn check_label(own: &Domain, asked: &MailbagRef, bag: &Mailbag) -> Re
     if bag.origin != asked.origin || bag.envelope != asked.envelope {
         return Err(InvalidMailbag::new(
             MailbagRule::Mismatch,
-            "the holder returned another mailbag than the requested one",
+            "the holder returned a different mailbag from the one requested",
         ));
     }
     if bag.destination != *own {

@@ -117,7 +117,8 @@ impl Collector {
                 Ok(()) => POLL_INTERVAL,
                 Err(CollectError::Holder(error @ PeerError::Refused { rule: PeerRule::NotAHolder, .. })) => {
                     tracing::warn!(%holder, %error,
-                        "a relay that `mailbags.holders` names holds nothing for this one; ask its operator");
+                        "a relay listed in `mailbags.holders` does not hold mailbags for this relay; ask \
+                         its operator");
                     POLL_INTERVAL
                 }
                 Err(error) => {

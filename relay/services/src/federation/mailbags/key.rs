@@ -58,10 +58,10 @@ pub enum MailbagKeyError {
     },
     /// The file lacks the key that the manifest publishes.
     #[error(
-        "{path} lacks the mailbag key that this relay's newest manifest names ({named}). What others hold \
-         for this relay is encrypted to that key: restore it from a backup, on a separate line. If it is \
-         lost, start the relay once without `holders` under [mailbags]; what is held until then cannot be \
-         decrypted"
+        "{path} does not contain the mailbag key that this relay's newest manifest lists ({named}). \
+         Mailbags held for this relay are encrypted to that key: restore it from a backup, on a separate \
+         line. If the key is lost, start the relay once without `holders` under [mailbags]; mailbags held \
+         until then cannot be decrypted"
     )]
     Missing {
         /// The file.
