@@ -1,6 +1,6 @@
 #!/bin/sh
-# Root runs the commands for operators as the user of the relay, and with its configuration. Files that belong to root would
-# keep the relay from starting. The user gets the right to use port 443, as the service has it.
+# When root runs a command, this script runs it as the relay's system user and with the relay's configuration, because files
+# owned by root would keep the relay from starting. Like the service, the command is allowed to use port 443.
 program=/usr/libexec/posthouse-relay
 [ "$(id -u)" = 0 ] || exec "$program" "$@"
 export POSTHOUSE_CONFIG="${POSTHOUSE_CONFIG-/etc/posthouse/relay.toml}"

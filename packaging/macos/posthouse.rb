@@ -1,6 +1,6 @@
 # The formula for Homebrew. `packaging/homebrew` fills in the source of a release.
 class Posthouse < Formula
-  desc "End-to-end-encrypted, federated chat, in the terminal and in a window"
+  desc "End-to-end-encrypted, federated chat for the terminal and the desktop"
   homepage "@HOME@"
   url "@URL@"
   sha256 "@SHA256@"
@@ -32,7 +32,7 @@ class Posthouse < Formula
 
   def caveats
     <<~TEXT
-      To have Posthouse among your applications, and to let it open invite links:
+      To add Posthouse to your applications and let it open invite links:
         ln -s #{opt_prefix}/Posthouse.app /Applications
     TEXT
   end
