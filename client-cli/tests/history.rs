@@ -96,7 +96,7 @@ fn a_restored_vault_reads_searches_and_exports_but_does_not_send() {
     let file = text(&fixture("bob.backup"));
     let told = desk.run_with(&["backup", "restore", &file], &words());
     assert_eq!(told.code, 0, "{}", told.err);
-    assert!(told.out.contains("This device is not enrolled yet"), "{}", told.out);
+    assert!(told.out.contains("This device is not linked to the account yet"), "{}", told.out);
     let rooms = desk.run(&["rooms", "--offline"]);
     assert_eq!(rooms.lines()[0]["state"], "broken");
     assert!(desk.run(&["whoami"]).lines()[0]["restored"].is_u64());
@@ -115,7 +115,7 @@ fn a_restored_vault_reads_searches_and_exports_but_does_not_send() {
     // What only asks the relay for news warns and goes on.
     let inbox = desk.run(&["inbox"]);
     assert_eq!(inbox.code, 0);
-    assert!(inbox.err.contains("not enrolled yet"), "{}", inbox.err);
+    assert!(inbox.err.contains("not linked to the account yet"), "{}", inbox.err);
     let again = desk.run_with(&["backup", "restore", &file], &words());
     assert_eq!(again.code, 5, "{}", again.err);
 }
@@ -165,7 +165,7 @@ fn history_is_carried_away_and_back() {
     assert!(refused.err.contains("line 6: "), "{}", refused.err);
     let done = desk.run(&["import", &lines, "--skip-bad"]);
     assert_eq!(done.lines()[0]["skipped"], 1);
-    assert!(done.err.contains("line 6 was left out"), "{}", done.err);
+    assert!(done.err.contains("line 6 was skipped"), "{}", done.err);
     // A conversation is kept as long as one likes.
     assert_eq!(desk.run(&["retention", "alice@h.localhost", "off"]).lines()[0]["days"], Value::Null);
     let set = desk.run(&["retention", "alice@h.localhost", "30"]).lines().remove(0);
@@ -182,7 +182,11 @@ fn a_backup_is_written_and_tried_out() {
     let file = desk.path("bob.backup");
     assert_eq!(desk.run(&["backup", "create", &file]).lines()[0]["done"], "written");
     let told = desk.run_with(&["backup", "verify", &file], "");
-    assert!(told.out.contains("It restores:") && told.out.contains("less than an hour ago"), "{}", told.out);
+    assert!(
+        told.out.contains("Backup verified:") && told.out.contains("less than an hour ago"),
+        "{}",
+        told.out
+    );
     let other = desk.run(&["backup", "verify", &text(&fixture("bob.backup"))]);
     assert_eq!((other.code, other.error()), (5, "backup-of-other-vault".to_owned()));
     let mut bytes = std::fs::read(&file).expect("the file");
@@ -246,7 +250,7 @@ fn a_text_is_never_taken_for_a_wish_for_help() {
     for text in ["--help", "-h"] {
         let done = desk.run_with(&["send", "alice@h.localhost", text], "");
         assert_eq!((done.code, done.out.as_str()), (2, ""), "{text}");
-        assert!(done.err.contains("`posthouse send --help` for help"), "{}", done.err);
+        assert!(done.err.contains("For help, run `posthouse send --help`"), "{}", done.err);
         // Behind two hyphens it is on its way, as far as this vault has one.
         assert_eq!(desk.run(&["send", "alice@h.localhost", "--", text]).error(), "not-enrolled", "{text}");
     }

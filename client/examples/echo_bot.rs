@@ -40,7 +40,7 @@ pub(crate) async fn start(
     match Client::open(profile, unlock.clone()).await {
         Err(ClientError::Vault(VaultError::Missing(_)) | ClientError::NotRegistered(_)) => {
             let registered = Client::register(profile, unlock, alias, relay_url, None).await?;
-            println!("Recovery code of {alias}: {}", *registered.recovery_code);
+            println!("Recovery phrase of {alias}: {}", *registered.recovery_code);
             registered.client.recovery_code_shown().await?;
             Ok(registered.client)
         }

@@ -46,7 +46,7 @@ pub(crate) async fn page(
 ) -> Result<(DirectoryPage, Vec<Domain>), ClientError> {
     match ask(context, domain, request).await {
         Ok((DirectoryAnswer::Page(page), partners)) => Ok((page, partners)),
-        Ok(_) => Err(context.relay.wrong(DOING, "it answers another question")),
+        Ok(_) => Err(context.relay.wrong(DOING, "the response does not match the request")),
         Err(ClientError::Refused { doing, reason: Refusal::NotFound, .. }) => Err(ClientError::Refused {
             doing,
             reason: Refusal::Policy,
@@ -77,7 +77,7 @@ pub(crate) async fn team(
     let request = TeamRequest { id: *id, known: before.as_ref().map(|before| before.digest) };
     match ask(context, domain, &DirectoryRequest::Team(request)).await?.0 {
         DirectoryAnswer::Team(list) if list.team.id == *id => Ok(list.completed(before)),
-        _ => Err(context.relay.wrong(DOING, "it answers another question")),
+        _ => Err(context.relay.wrong(DOING, "the response does not match the request")),
     }
 }
 

@@ -1,4 +1,4 @@
-//! Private keys and the recovery code. All are erased from memory when dropped, and their `Debug`
+//! Private keys and the recovery phrase. All are erased from memory when dropped, and their `Debug`
 //! output contains no secrets.
 
 use std::fmt;
@@ -109,25 +109,25 @@ impl fmt::Debug for SealSecret {
     }
 }
 
-/// Number of words in a recovery code.
+/// Number of words in a recovery phrase.
 pub(crate) const RECOVERY_WORDS: usize = 24;
-/// Length of a recovery code's entropy, bytes.
+/// Length of a recovery phrase's entropy, bytes.
 pub(crate) const RECOVERY_ENTROPY: usize = 32;
 
-/// Reason why a typed recovery code is invalid.
+/// Reason why a typed recovery phrase is invalid.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum BadRecoveryCode {
     /// The number of words is wrong.
-    #[error("a recovery code has {RECOVERY_WORDS} words, but this has {0}: check that none is missing")]
+    #[error("a recovery phrase has {RECOVERY_WORDS} words, but this has {0}: check that none is missing")]
     WordCount(usize),
     /// A word is not on the word list.
-    #[error("word {position} of the recovery code is not on the word list: check its spelling")]
+    #[error("word {position} of the recovery phrase is not on the word list: check its spelling")]
     UnknownWord {
         /// Position of the word, from 1.
         position: usize,
     },
     /// All words are on the list, but the checksum is wrong.
-    #[error("the checksum of the recovery code does not match: a word is wrong, or two are swapped")]
+    #[error("the checksum of the recovery phrase does not match: a word is wrong, or two are swapped")]
     Checksum,
 }
 

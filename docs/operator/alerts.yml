@@ -52,11 +52,11 @@ groups:
       - alert: PosthouseFilesMissing
         expr: posthouse_media_missing_files > 0
         labels: { severity: warn }
-        annotations: { summary: "The place for files lacks {{ $value }} files that the store lists" }
+        annotations: { summary: "The file storage lacks {{ $value }} files that the store lists" }
       - alert: PosthouseFilesNotOwned
         expr: posthouse_media_owned == 0
         labels: { severity: warn }
-        annotations: { summary: "The place for files does not belong to this store: see `posthouse-relay status`" }
+        annotations: { summary: "The file storage does not belong to this store: see `posthouse-relay status`" }
       - alert: PosthouseRequestsFail
         expr: >-
           sum by (job) (rate(posthouse_http_requests_total{status=~"500|503"}[5m]))

@@ -35,7 +35,7 @@ record! {
 record! {
     /// First event of a chain. It creates the account.
     pub struct Genesis {
-        /// Recovery key: verifies the actions that only the owner of the recovery code may take.
+        /// Recovery key: verifies the actions that only the owner of the recovery phrase may take.
         1 => recovery: PublicKey,
         /// The first device.
         2 => device: DeviceKeys,

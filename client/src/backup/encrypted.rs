@@ -84,9 +84,9 @@ impl<R: BufRead> EncryptedReader<R> {
         let Some(segment) = self.key.open(place, &sealed) else {
             let told = number + 1;
             let why = match (self.key.open(other, &sealed), at_end) {
-                (Some(_), true) => format!("it was cut off after segment {told}"),
+                (Some(_), true) => format!("it is truncated after segment {told}"),
                 (Some(_), false) => format!("data was added after its last segment, {told}"),
-                (None, true) => format!("segment {told} was altered or cut off"),
+                (None, true) => format!("segment {told} was altered or truncated"),
                 (None, false) => format!("segment {told} was altered"),
             };
             return Err(io::Error::new(io::ErrorKind::InvalidData, why));
@@ -156,9 +156,9 @@ mod tests {
             let why = open(&altered).unwrap_err();
             assert!(why.contains(&format!("segment {} was altered", segment + 1)), "{why}");
         }
-        assert_eq!(open(&sealed[..start + step]).unwrap_err(), "it was cut off after segment 1");
-        assert_eq!(open(&sealed[..start + 2 * step]).unwrap_err(), "it was cut off after segment 2");
-        assert_eq!(open(&sealed[..start + step + 9]).unwrap_err(), "segment 2 was altered or cut off");
+        assert_eq!(open(&sealed[..start + step]).unwrap_err(), "it is truncated after segment 1");
+        assert_eq!(open(&sealed[..start + 2 * step]).unwrap_err(), "it is truncated after segment 2");
+        assert_eq!(open(&sealed[..start + step + 9]).unwrap_err(), "segment 2 was altered or truncated");
         let mut longer = sealed.clone();
         longer.push(0);
         assert_eq!(open(&longer).unwrap_err(), "data was added after its last segment, 3");

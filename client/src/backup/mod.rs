@@ -47,11 +47,11 @@ pub struct Contents {
 /// Files of the messages in a backup. A file that is in several messages counts once.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize)]
 pub struct BackupFiles {
-    /// Number of files that the backup contains.
+    /// Their encrypted size, in bytes.
     pub included: u64,
     /// Their encrypted size, bytes.
     pub bytes: u64,
-    /// Number of files that it does not contain: the device did not have them, or they were left out.
+    /// Number of files that the backup does not contain, because the device did not have them or they were left out.
     pub missing: u64,
 }
 
@@ -64,14 +64,14 @@ pub struct Report {
     pub account: AccountId,
     /// Time at which the backup was written.
     pub created: Millis,
-    /// Age by this device's clock, milliseconds.
+    /// Age according to this device's clock, in milliseconds.
     pub age_ms: u64,
     /// Tables in the backup.
     pub tables: Vec<Contents>,
     /// Files of the messages.
     #[serde(default)]
     pub files: BackupFiles,
-    /// The damage at which a restore has stopped reading files. The files behind it count as missing.
+    /// The damage that stopped a restore from reading further files. The files after it count as missing.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub damage: Option<String>,
 }

@@ -68,7 +68,7 @@ pub(crate) fn parse_recovery_code(
         Err(fault) => return Err(wrong(fault.to_string())),
     };
     if code.signing_key().public() != *recovery {
-        return Err(slip(format!("these 24 words are the recovery code of another account, not of {of}")));
+        return Err(slip(format!("this recovery phrase belongs to another account, not to {of}")));
     }
     Ok(code)
 }
@@ -98,7 +98,7 @@ impl BackupFile {
         let key = FileKey::open_with_recovery(&code.backup_key(), &self.header.salt, &self.header.sealed);
         let damaged = |_: SealError| HistoryError::Damaged {
             path: self.path.clone(),
-            why: "the right words do not decrypt the key in its header".to_owned(),
+            why: "the recovery phrase is correct, but does not decrypt the key in the header".to_owned(),
         };
         let key = key.map_err(damaged)?;
         self.open(&key)
@@ -226,7 +226,7 @@ impl OpenBackup {
         now: Millis,
     ) -> Result<Contents, ClientError> {
         if *head != files::head().map_err(|fault| unfit(&fault))? {
-            return Err(newer(&self.path, "it contains files in another form").into());
+            return Err(newer(&self.path, "it contains files in an unknown format").into());
         }
         let (mut seen, mut rows, mut collector) = (Digest::begin(head), 0, Collector::default());
         let tail = loop {
@@ -266,7 +266,7 @@ impl OpenBackup {
         let owner = owner::load(db)?;
         let account = owner.map(|owner| (owner.account.id(), owner.account.recovery()));
         if account != Some((self.header.account, self.header.recovery)) {
-            return Err(self.damaged("it contains another account than its header names").into());
+            return Err(self.damaged("the account in it does not match its header").into());
         }
         room::list(db)?;
         let mut after = 0;

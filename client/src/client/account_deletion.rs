@@ -49,7 +49,8 @@ impl Client {
             Ok(at) => self.note_deleted(at).await.map(Some),
             Err(ClientError::Refused { doing, reason: Refusal::NotFound, .. }) => {
                 let detail =
-                    "your relay's version cannot delete accounts: ask its operator to update it".to_owned();
+                    "your relay's version cannot delete accounts: ask its administrator to update it"
+                        .to_owned();
                 Err(ClientError::Refused { doing, reason: Refusal::NotFound, detail })
             }
             // The relay supports the request, and refuses this empty one.
@@ -114,7 +115,7 @@ impl Client {
                 room.name.unwrap_or_else(|| room.room.to_string()),
                 room.reason.unwrap_or_default()
             );
-            return Err(RoomFault::Over { state: "not open to this device yet", reason }.into());
+            return Err(RoomFault::Over { state: "this device has not joined yet", reason }.into());
         }
         let mut wishes = Vec::new();
         for (room, members) in rooms {
@@ -168,7 +169,7 @@ impl Client {
                 Err(error) => return Err(error),
             }
         }
-        Err(relay.wrong(DOING, "the account's chain grows faster than this device can sign"))
+        Err(relay.wrong(DOING, "the account's record keeps changing before this device can sign its update"))
     }
 }
 

@@ -51,7 +51,7 @@ impl Client {
         self.0.enrolled()?;
         let own = &self.0.owner.alias.domain;
         if self.0.signals.is_caught_up() && self.0.signals.colleagues.lock().is_none() {
-            let detail = format!("{own} has no directory; its operator can switch it on");
+            let detail = format!("{own} has no directory; its administrator can turn it on");
             return Err(ClientError::Refused {
                 doing: "read the directory".to_owned(),
                 reason: Refusal::Policy,
@@ -120,7 +120,7 @@ impl Client {
         let doing = "follow the teams";
         let wanted: BTreeSet<TeamKey> = wanted.iter().cloned().collect();
         if wanted.len() > MAX_FOLLOWED_TEAMS {
-            return Err(failed(doing, &format!("a group follows at most {MAX_FOLLOWED_TEAMS}")));
+            return Err(failed(doing, &format!("a group can follow at most {MAX_FOLLOWED_TEAMS} teams")));
         }
         let mut tx = ClientTx::begin(&self.0).await?;
         let row = owned(&mut tx, room, "choose its teams")?;
@@ -129,7 +129,7 @@ impl Client {
         {
             return Err(failed(
                 doing,
-                &"you have left the team of this group; ask the operator to put you back",
+                &"you have left this group's team; ask your relay's administrator to add you again",
             ));
         }
         let (before, homes) =
@@ -201,7 +201,7 @@ impl Client {
         let mut shown = RoomTeams { listed, ..RoomTeams::default() };
         let Some(rule) = teams::rule(db, &row.chat)? else { return Ok(shown) };
         let full = (team_changes::free_leaves(db, &row)? == 0)
-            .then(|| ("room-full", "the group is full, so nobody is added".to_owned()));
+            .then(|| ("room-full", "the group is full, so no one can be added".to_owned()));
         for team in rule.teams.into_vec() {
             let KnownTeam { list, problem } = teams::known(db, &teams::key(&team))?;
             let (name, size) = list.map_or((team.name, None), |list| (list.team.name, Some(list.team.size)));
@@ -309,10 +309,12 @@ fn owned(tx: &mut ClientTx<'_>, room: &RoomId, doing: &'static str) -> Result<Ro
 /// Returns the code and the text of a team's stored problem.
 fn describe(problem: &str, relay: &Domain) -> (&'static str, String) {
     match problem {
-        teams::DELETED => (teams::DELETED, "it was deleted; those who came with it stay".to_owned()),
+        teams::DELETED => {
+            (teams::DELETED, "the team was deleted; members who joined through it stay".to_owned())
+        }
         teams::TOO_LARGE => (
             teams::TOO_LARGE,
-            "it has more people than a group can hold; nobody is removed while the group follows it"
+            "the team has more people than a group can hold; no one is removed while the group follows it"
                 .to_owned(),
         ),
         teams::UNREACHABLE => (teams::UNREACHABLE, format!("waiting for {relay}")),

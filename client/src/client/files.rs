@@ -262,7 +262,7 @@ impl Client {
             Ok(Ok(_)) => Err(ClientError::Refused {
                 doing: doing.to_owned(),
                 reason: Refusal::Policy,
-                detail: "this relay stores no files; ask its operator".to_owned(),
+                detail: "this relay stores no files; ask its administrator".to_owned(),
             }),
             Ok(Err(_)) | Err(_) => Ok(u64::MAX),
         }

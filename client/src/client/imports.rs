@@ -85,7 +85,7 @@ impl Client {
                 .0
                 .importing
                 .try_lock()
-                .map_err(|_| refusal(&export.name, "another import runs: wait for its end"))?;
+                .map_err(|_| refusal(&export.name, "another import is running: wait for it to finish"))?;
             let (mut tx, mut places, now) = (self.0.vault.begin().await?, BTreeMap::new(), clock::now());
             let mut chosen = Vec::new();
             for (position, (number, room)) in (1..).zip(export.rooms(&self.0.owner.account.id())) {
@@ -101,7 +101,8 @@ impl Client {
                         return Err(refusal(
                             &export.name,
                             format!(
-                                "the chat {key} keeps messages only for {days} days: switch its retention off, or choose none"
+                                "the chat {key} keeps messages for only {days} days: turn its retention \
+                                 limit off, or do not import into it"
                             ),
                         ));
                     }

@@ -42,7 +42,7 @@ pub struct QueuedMessage {
 
 /// The question or the answers of a poll are not valid.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
-#[error("a poll has a question and {MIN_ANSWERS} to {MAX_ANSWERS} answers, none of them empty")]
+#[error("a poll needs a question and {MIN_ANSWERS} to {MAX_ANSWERS} answers, none of them empty")]
 #[non_exhaustive]
 pub struct BadPoll;
 

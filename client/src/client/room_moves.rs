@@ -59,7 +59,7 @@ impl Client {
         if role == Some(Role::Member) && !takes_over && Box::pin(self.hub_works(&row)).await? {
             return Err(failed(
                 "move the group",
-                &format!("its hub {} works, so only an admin or owner can move it", row.hub),
+                &format!("its hub {} is working, so only an admin or owner can move it", row.hub),
             ));
         }
         let mut tx = ClientTx::begin(&self.0).await?;
@@ -143,7 +143,7 @@ impl Client {
         if offers.windows(2).any(|pair| pair[0].0.account != pair[1].0.account) {
             return Err(failed(
                 doing,
-                &"several people have offered to move it: choose one with --by, as `room show` says",
+                &"several people have offered to move it: choose one with --by, as shown by `room show`",
             ));
         }
         for (request, _) in &offers {
@@ -172,7 +172,7 @@ impl Client {
         {
             return Err(failed(
                 doing,
-                &"you have declined this move: to follow it, add --by as `room show` says",
+                &"you have declined this move: to follow it, add --by as shown by `room show`",
             ));
         }
         // The device may have followed by itself.
@@ -204,7 +204,7 @@ impl Client {
         }
         if offers.is_empty() {
             let (taken, followed) = takeover(tx.vault.db()?, row.room)?
-                .ok_or_else(|| failed("decline a move of the group", &"nobody has offered one"))?;
+                .ok_or_else(|| failed("decline a move of the group", &"no one has offered to move it"))?;
             successors::put(
                 tx.vault.db()?,
                 &taken,

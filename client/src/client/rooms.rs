@@ -291,7 +291,7 @@ pub(super) fn usable_room(tx: &mut ClientTx<'_>, room: &RoomId) -> Result<RoomRo
         RoomState::Broken if lost_states::is_wanted(tx.vault.db()?, &row.room)? => Ok(row),
         _ if room::is_awaited(tx.vault.db()?, room)? => {
             let reason = waiting_reason(tx.vault.db()?, room)?;
-            Err(RoomFault::Over { state: "not open to this device yet", reason }.into())
+            Err(RoomFault::Over { state: "this device has not joined yet", reason }.into())
         }
         _ => Err(closed(row)),
     }

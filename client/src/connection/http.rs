@@ -462,7 +462,9 @@ impl Relay {
             return ClientError::Unreachable {
                 url: self.url.as_str().to_owned(),
                 doing: doing.to_owned(),
-                why: format!("it is out of service (HTTP {status}). Try again later, or tell its operator"),
+                why: format!(
+                    "it is out of service (HTTP {status}). Try again later, or tell its administrator"
+                ),
             };
         }
         let host = self.url.host();

@@ -40,7 +40,7 @@ impl RelayUrl {
         match this.0.scheme() {
             "https" => Ok(this),
             "http" if this.is_loopback() => Ok(this),
-            "http" => Err(bad("plain http is only for this machine; use https")),
+            "http" => Err(bad("plain http is only allowed for a relay on this machine; use https")),
             _ => Err(bad("use https")),
         }
     }

@@ -89,7 +89,7 @@ pub(crate) async fn extend(
         tries = if has_grown && after.seq() > account.seq() { 0 } else { tries + 1 };
         account = after;
     }
-    Err(relay.wrong(doing, "the account's chain grows faster than this device can sign"))
+    Err(relay.wrong(doing, "the account's record keeps changing before this device can sign its update"))
 }
 
 /// Uploads the events that the relay has lost, because it was restored from a backup. Otherwise a
@@ -207,6 +207,6 @@ pub(crate) async fn replace(relay: &Relay, account: &Account, doing: &str) -> Re
         Ok(())
     } else {
         Err(relay
-            .wrong(doing, "it keeps another list of devices; revoke an unknown device with the 24 words"))
+            .wrong(doing, "it has a different device list; use your recovery phrase to revoke any device that you do not recognise"))
     }
 }

@@ -165,8 +165,9 @@ pub(crate) fn follow<'a>(
         owner.alias.domain = home.clone();
         let AccountLookup { manifest, record, known } = match look_up_own(context, &relay, &owner).await {
             Err(ClientError::Refused { doing, reason: reason @ Refusal::UnknownAccount, .. }) => {
-                let detail =
-                    format!("it has not moved to {home}: see its address on the device that has moved");
+                let detail = format!(
+                    "it has not moved to {home}: check the new address on the device that made the move"
+                );
                 return Err(ClientError::Refused { doing, reason, detail });
             }
             found => found?,

@@ -102,7 +102,7 @@ impl<'a> HtmlExport<'a> {
             quote: quoted.map(|quoted| legible(quoted.text.as_deref().unwrap_or("(deleted)"))),
             text: legible(match (&message.text, &message.reason) {
                 (None, _) if message.deleted.is_some() => "(deleted)",
-                (None, _) if message.opened => "(opened: it was to be seen once)",
+                (None, _) if message.opened => "(view once: already opened)",
                 (Some(text), _) => text,
                 (None, Some(reason)) => reason,
                 (None, None) => "(unsupported kind of message)",
@@ -121,7 +121,7 @@ impl<'a> HtmlExport<'a> {
     pub(crate) fn end(mut self) -> io::Result<u64> {
         self.close_conversation()?;
         let messages = self.messages;
-        writeln!(self.out, "<footer>{messages} messages, written by posthouse</footer>\n</body>\n</html>")?;
+        writeln!(self.out, "<footer>{messages} messages, exported by Posthouse</footer>\n</body>\n</html>")?;
         self.out.flush()?;
         Ok(messages)
     }

@@ -82,8 +82,8 @@ impl<'a, R: BufRead> Lines<'a, R> {
         let first = self.from.fill_buf()?.iter().copied().find(|byte| !byte.is_ascii_whitespace());
         Ok(match first {
             Some(b'[') => Some(
-                "it is a JSON array, and an import needs one message per line: convert it with \
-                 `jq -c '.[]' FILE`. Of another program's export, import the whole folder or zip",
+                "it is a JSON array, but an import needs one message per line: convert it with `jq -c \
+                 '.[]' FILE`. If this is another messenger's export, import the whole folder or zip file",
             ),
             Some(b'<') => Some("it is an HTML page: use a file from `export` without --format html"),
             _ => None,
@@ -158,7 +158,7 @@ fn parse(line: &[u8], owner: &AccountId) -> Result<Box<Message>, String> {
     }
     let is_note = message.direction == Direction::Out && message.room == Some(notes::room_id(owner));
     if (message.peer_account == Some(*owner)) != is_note {
-        return Err("it names a conversation of this account with itself, but is no note to self".to_owned());
+        return Err("it is in this account's chat with itself, but is not a note to self".to_owned());
     }
     Ok(Box::new(message))
 }

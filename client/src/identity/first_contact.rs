@@ -119,10 +119,10 @@ pub(crate) async fn warnings(
 
 fn warning(domain: &Domain) -> String {
     format!(
-        "YOUR RELAY MAY BE LYING about {domain}: the keys that it names for that domain are not \
-         those that {domain} itself publishes. So people there may not be who they seem. Nothing \
-         is sent to them in direct chats, and none of them is invited, until both agree, or until \
-         you have compared the safety number with the person (`verify`)"
+        "YOUR RELAY MAY BE LYING about {domain}: the keys that it reports for that domain differ from \
+         those that {domain} publishes, so people there may not be who they seem. No direct messages or \
+         invitations will be sent to them until the keys match, or until you have compared safety numbers \
+         with the person (`verify`)"
     )
 }
 

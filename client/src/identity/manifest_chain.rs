@@ -129,7 +129,7 @@ pub(crate) async fn follow_for_record(
     if manifest.peek().is_ok_and(|sent| sent.ordering != newest.ordering) {
         return Err(context
             .relay
-            .wrong(doing, &format!("{domain} has replaced its key meanwhile; try again")));
+            .wrong(doing, &format!("{domain} has replaced its key in the meantime; try again")));
     }
     Ok(newest)
 }

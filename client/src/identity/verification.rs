@@ -166,7 +166,7 @@ async fn look_up_current(context: &Context, alias: &Alias) -> Result<KnownAccoun
             return Ok(*known);
         }
         Whereabouts::Left(..) if record.suspended.is_some() => {
-            let detail = format!("{alias} is no longer in use: ask the organisation whom to write to");
+            let detail = format!("{alias} is no longer in use: ask the organisation whom to contact instead");
             return Err(ClientError::Refused { doing, reason: Refusal::UnknownAccount, detail });
         }
         Whereabouts::Left(_, home) => home,
@@ -222,7 +222,7 @@ async fn read_record(
     };
     // A relay binds aliases of its own domain only.
     if alias.domain != relay.domain {
-        return Err(untrusted(format!("{alias} is not an alias of that relay")));
+        return Err(untrusted(format!("{alias} is not an address at that relay")));
     }
     let id = fetched.id();
     let pinned = if id == context.owner.account.id() {
@@ -430,8 +430,7 @@ fn store_chain(db: &Connection, before: Option<&Contact>, known: &KnownAccount) 
     let Some(before) = before else { return Ok(true) };
     let rank = chains::store(db, &before.account, &known.account)?;
     if rank == Preference::Undecided {
-        let why =
-            "their account has two histories that contradict each other; ask them which devices are theirs";
+        let why = "their account has two conflicting device histories; ask them which devices are theirs";
         return Err(ClientError::UntrustedAccount { alias: known.alias.clone(), why: why.to_owned() });
     }
     Ok(rank.takes_other() || before.account.home() == known.account.home())
@@ -442,9 +441,8 @@ pub(crate) fn update_own_account(db: &Connection, owner: &Owner, found: &Account
     if chains::store_own(db, owner, found)? == Preference::Undecided {
         return Err(ClientError::UntrustedAccount {
             alias: owner.alias.clone(),
-            why: "your own account has two histories that contradict each other: somebody else may \
-                  hold one of your devices, or the relay lies. Revoke unknown devices with `device \
-                  revoke`"
+            why: "your own account has two conflicting device histories: someone else may have one of your \
+                 devices, or the relay is lying. Revoke unknown devices with `device revoke`"
                 .to_owned(),
         });
     }

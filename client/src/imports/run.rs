@@ -149,7 +149,7 @@ impl<'a> Run<'a> {
         let mut tx = vault.begin().await?;
         let db = tx.db()?;
         if imported::is_removed(db, import)? {
-            return Err(interrupted(self.export, "the import was removed meanwhile"));
+            return Err(interrupted(self.export, "the import was removed in the meantime"));
         }
         let is_shared = owner.account.now().devices().len() > 1;
         let (mut kept, mut changed, mut has_own) = (Vec::new(), BTreeSet::new(), false);

@@ -90,7 +90,7 @@ impl ChatExport {
         let zone = match &times.zone {
             None => TimeZone::system(),
             Some(zone) => TimeZone::get(zone).map_err(|_| {
-                refusal(&name, format!("there is no zone {zone}: name one such as Europe/Berlin"))
+                refusal(&name, format!("there is no time zone {zone}: use a name such as Europe/Berlin"))
             })?,
         };
         let now = Timestamp::from_millisecond(clock::now().0.cast_signed()).unwrap_or(Timestamp::MAX);

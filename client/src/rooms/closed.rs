@@ -70,7 +70,7 @@ pub(super) fn close_removed(
     time: EventTime,
 ) -> Result<(), ClientError> {
     let who = room_events::name(tx, &by)?;
-    close(tx, room, RoomState::Removed, &format!("{who} removed you from the room"))?;
+    close(tx, room, RoomState::Removed, &format!("{who} removed you from the chat"))?;
     if room.kind == RoomKind::Own || !room.is_current() {
         return Ok(());
     }

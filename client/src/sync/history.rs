@@ -189,8 +189,8 @@ async fn abandon(context: &Context, emitter: &Emitter, taken: &IncomingHistory) 
 }
 
 async fn tell_incomplete(emitter: &Emitter) {
-    let detail = "the device that sent your history has left the account, so the rest is missing. \
-                  Another device or a backup may have it";
+    let detail = "the device that was sending your history is no longer linked, so the rest is missing. Another \
+         device or a backup may have it";
     let notice =
         Notice { code: "history-incomplete".to_owned(), detail: detail.to_owned(), alias: None, room: None };
     emitter.emit(Event::Notice(notice)).await;

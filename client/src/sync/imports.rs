@@ -101,7 +101,8 @@ async fn exchange(context: &Context, emitter: &Emitter) -> Result<(), ClientErro
             // A newer device has got these messages with the history.
             let is_lost = !take(context, &part).await? && context.owner.registered < Some(part.time);
             if is_lost && !std::mem::replace(&mut has_told, true) {
-                let detail = "the relay no longer has messages that another device has imported: import the export here, too";
+                let detail = "the relay no longer has the messages that another of your devices imported: import \
+                     the same export on this device too";
                 tell(emitter, "import-incomplete", detail.to_owned()).await;
             }
         } else if !give(context).await? {

@@ -221,8 +221,8 @@ async fn everything(
 
 async fn tell_registered_again(context: &Context, emitter: &Emitter) {
     let detail = format!(
-        "the relay had lost the account of {}, as after a restore from a backup: the account was \
-         registered again, and nothing is lost on this device",
+        "the relay had lost the account of {}, for example because it was restored from a backup: the \
+         account was registered again, and nothing is lost on this device",
         context.owner.alias
     );
     let notice = Notice { code: "registered-again".to_owned(), detail, alias: None, room: None };

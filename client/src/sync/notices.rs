@@ -47,7 +47,7 @@ impl Notices {
         let Some(last) = found.notices.last().map(|notice| notice.id) else { return Ok(()) };
         let domain = &context.owner.alias.domain;
         for notice in found.notices {
-            let detail = format!("{domain} tells you: {}", legible_line(&notice.text));
+            let detail = format!("notice from {domain}: {}", legible_line(&notice.text));
             let notice = Notice { code: "relay-notice".to_owned(), detail, alias: None, room: None };
             emitter.emit(Event::Notice(notice)).await;
         }

@@ -98,7 +98,7 @@ async fn process_request(
             Ok(false) => {
                 context.signals.want_work();
                 let detail = format!(
-                    "a contact request in the name of {} was dropped, because the alias belongs to \
+                    "a message request in the name of {} was dropped, because the address belongs to \
                      another account, or the device that sent it is revoked",
                     request.alias
                 );

@@ -283,8 +283,8 @@ async fn close_up_after_restore(
     if lost > 0 {
         let count = if lost == 1 { "a message".to_owned() } else { format!("{lost} messages") };
         let detail = format!(
-            "the relay has forgotten {count} that it had accepted; it may have been restored from a backup. \
-             Those that have not arrived are sent again"
+            "the relay has lost {count} that it had accepted; it may have been restored from a backup. Any \
+             that have not arrived will be resent"
         );
         let notice = Notice { code: "relay-restored".to_owned(), detail, alias: None, room: None };
         emitter.emit(Event::Notice(notice)).await;
@@ -364,7 +364,7 @@ fn seal_one(
     let (room, _) = tx.room(&item.room)?;
     let agreed = room.context();
     if item.speaks && agreed.role(&own) < agreed.policy.write {
-        return Ok(Err(format!("only {}s write in this room", agreed.policy.write)));
+        return Ok(Err(format!("only {}s can post in this group", agreed.policy.write)));
     }
     let (content, at) = match &item.content {
         Some(content) => (content.clone(), None),

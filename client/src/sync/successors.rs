@@ -129,7 +129,11 @@ pub(super) async fn admit(
         Verdict::ByLeaver(..) => {
             requests::clear_offered(tx.vault.db()?, &request.room)?;
             // With a reason, the group's messages do not wait for the invitation.
-            requests::set_reason(tx.vault.db()?, &request.room, "the inviter needs an admin to come back")?;
+            requests::set_reason(
+                tx.vault.db()?,
+                &request.room,
+                "the inviter has to be readmitted by an admin",
+            )?;
             if request.reason.is_none() {
                 context.signals.want_work();
             }
@@ -182,7 +186,8 @@ pub(super) async fn tell_postponed(context: &Context, emitter: &Emitter) -> Resu
     let chats = postponed::chats(context.vault.read().await?.db()?)?;
     for chat in chats {
         let detail = format!(
-            "new messages in the group {:.8} wait until this device has checked the group's move: `posthouse listen` finishes that",
+            "new messages in the group {:.8} are waiting until this device has checked the group's move: \
+             run `posthouse listen` to finish the check",
             chat.to_string()
         );
         let notice = Notice { code: "messages-wait".to_owned(), detail, alias: None, room: Some(chat) };

@@ -51,11 +51,12 @@ pub(super) async fn tell_waiting(context: &Context, emitter: &Emitter) -> Result
     let detail = match unsent {
         Some(local) => {
             format!(
-                "a file of message {local} still waits to be uploaded: `posthouse retry {local}` finishes all uploads"
+                "a file in message {local} is still waiting to be uploaded: run `posthouse retry {local}` \
+                 to finish all uploads"
             )
         }
         None if waiting.is_empty() => return Ok(()),
-        None => "a file that others have asked for still waits to be uploaded: `posthouse listen` uploads it"
+        None => "a file that others have requested is still waiting to be uploaded: run `posthouse listen` to upload it"
             .to_owned(),
     };
     let notice = Notice { code: "upload-waits".to_owned(), detail, alias: None, room: None };

@@ -93,7 +93,7 @@ async fn upload_all(context: &Context, emitter: &Emitter, size: Size) -> Result<
                 Err(error) if error.is_temporary() => {
                     tracing::info!(%error, "a file was not uploaded; trying again");
                     let mut tx = context.vault.begin().await?;
-                    let reason = format!("a file waits to be uploaded: {error}");
+                    let reason = format!("a file is waiting to be uploaded: {error}");
                     if uploads::is_waiting(tx.db()?, file)? {
                         message::set_state(tx.db()?, file.local, MessageState::Queued, Some(&reason))?;
                     }

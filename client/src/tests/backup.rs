@@ -145,11 +145,11 @@ async fn wrong_words_are_told_by_their_place() {
     let other = if words[6] == "zoo" { "abandon" } else { "zoo" };
     for (text, told) in [
         (words[1..].join(" "), "has 24 words, but this has 23"),
-        (typed(3, "posthouse"), "word 4 of the recovery code is not on the word list"),
+        (typed(3, "posthouse"), "word 4 of the recovery phrase is not on the word list"),
         (typed(6, other), "word 7 is wrong"),
         (
             kept.alice.context().owner.recovery.as_ref().expect("words").to_string(),
-            "another account, not of bob@h.localhost",
+            "another account, not to bob@h.localhost",
         ),
         (String::new(), "this has 0"),
     ] {
@@ -189,9 +189,9 @@ async fn an_altered_or_truncated_backup_is_refused_with_its_segment() {
         assert!(fault.to_string().contains(told), "{at}: {fault}");
     }
     fs::write(&kept.file, &whole[..first + step]).expect("cut off");
-    assert!(kept.fault().await.contains("it was cut off after segment 1"));
+    assert!(kept.fault().await.contains("it is truncated after segment 1"));
     fs::write(&kept.file, &whole[..first + step + 77]).expect("cut off");
-    assert!(kept.fault().await.contains("segment 2 was altered or cut off"));
+    assert!(kept.fault().await.contains("segment 2 was altered or truncated"));
     fs::write(&kept.file, [whole.as_slice(), b"more"].concat()).expect("longer");
     assert!(kept.fault().await.contains("segment"));
     for end in (0..first + 40).step_by(7).chain([start]) {

@@ -34,7 +34,7 @@ async fn a_message_disappears_once_it_was_read_and_though_nobody_was_there() {
     let lines = history(&bob, &alice).await;
     assert_eq!(
         lines[1].text.as_deref(),
-        Some("alice@h.localhost lets messages disappear 1 hour after they are read")
+        Some("alice@h.localhost set messages to disappear 1 hour after they are read")
     );
     assert_eq!((lines[2].timer, lines[2].expires), (Some(3600), None), "nobody has read it");
     time_passes(&bob).await;
@@ -69,7 +69,7 @@ async fn a_later_member_learns_the_timer() {
         assert_eq!(person.client.timer(&tea).await.expect("a timer"), Some(60));
     }
     assert!(
-        says(&bob, &room, "alice@h.localhost lets messages disappear 1 minute after they are read").await
+        says(&bob, &room, "alice@h.localhost set messages to disappear 1 minute after they are read").await
     );
 }
 

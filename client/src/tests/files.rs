@@ -174,7 +174,10 @@ async fn damage_among_the_files_of_a_backup_costs_only_files() {
     for (name, spoilt) in [("altered", altered.as_slice()), ("cut", &whole[..at])] {
         fs::write(&backup, spoilt).unwrap();
         let fault = alice.client.verify_backup(&backup).await.unwrap_err();
-        assert!(fault.code() == "backup-damaged" && fault.to_string().contains("among its files"), "{fault}");
+        assert!(
+            fault.code() == "backup-damaged" && fault.to_string().contains("some attachments in the backup"),
+            "{fault}"
+        );
 
         let profile = Profile::locate(Some(other.path()), name).unwrap();
         let report = Client::restore_backup(&profile, unlock.clone(), &backup, words).await.unwrap();

@@ -219,7 +219,7 @@ async fn a_forbidden_change_does_not_delay_permitted_ones() {
     hub.settle(&all).await;
     let (refused, why) = outcome(&bob, &room, above).await;
     assert_eq!(refused, ChangeState::Refused);
-    assert!(why.is_some_and(|why| why.contains("lower than theirs")));
+    assert!(why.is_some_and(|why| why.contains("lower role than their own")));
     assert_eq!(outcome(&bob, &room, below).await.0, ChangeState::Done);
     assert_eq!(state(&carol, &room).await, RoomState::Removed);
 }

@@ -175,7 +175,7 @@ async fn the_name_of_a_room_is_sent_once_and_to_new_members() {
     hub.settle(&[&alice, &bob]).await;
     change(&alice, &room, RoomChange::Add { alias: carol.alias().clone() }).await;
     hub.settle(&[&alice, &bob, &carol]).await;
-    let line = "alice@h.localhost named the room \u{201c}Coffee\u{201d}";
+    let line = "alice@h.localhost named the group \u{201c}Coffee\u{201d}";
     let count =
         |lines: Vec<Option<String>>| lines.into_iter().filter(|text| text.as_deref() == Some(line)).count();
     assert_eq!(count(lines(&bob, &room).await), 1);

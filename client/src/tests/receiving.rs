@@ -81,7 +81,7 @@ async fn an_undecryptable_message_is_reported() {
     let unread = bob.client.inbox().await.expect("the inbox");
     let lost = &unread[0].messages[1];
     assert_eq!(lost.state, MessageState::Undecryptable);
-    assert!(lost.reason.as_deref().is_some_and(|reason| reason.contains("could not be opened")));
+    assert!(lost.reason.as_deref().is_some_and(|reason| reason.contains("could not be decrypted")));
 }
 
 #[tokio::test]

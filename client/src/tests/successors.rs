@@ -166,7 +166,7 @@ async fn a_device_that_rejoins_notices_whom_the_founder_has_brought_back() {
     hub.take(&carol);
     alice.client.send_to_room(&room, "all are here").await.expect("queued");
     hub.settle(&[&alice, &carol]).await;
-    assert!(says(&carol, &room, &format!("in the group from before its move: {}", dave.alias())).await);
+    assert!(says(&carol, &room, &format!("already in the group before its move: {}", dave.alias())).await);
     assert_eq!(returned(&carol, &room).await, ["dave"]);
 }
 

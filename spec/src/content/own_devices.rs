@@ -33,7 +33,7 @@ record! {
 }
 
 record! {
-    /// Request for the history, or the answer to it. A device that was added with the recovery code
+    /// Request for the history, or the answer to it. A device that was added with the recovery phrase
     /// asks another one of its account. The answer contains the rendezvous for the transfer.
     pub struct OwnHistory {
         /// The device that is asked, or that receives the answer.

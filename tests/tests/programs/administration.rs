@@ -44,7 +44,7 @@ async fn the_operator_and_the_people_hear_from_each_other() -> Result<()> {
     admin(&network, &["notices", "send", "The relay rests tonight at ten."]).await?;
     let told = async || {
         anyhow::Ok(
-            alice.run(&["inbox"]).await?.stderr.matches("a.localhost tells you: The relay rests").count(),
+            alice.run(&["inbox"]).await?.stderr.matches("notice from a.localhost: The relay rests").count(),
         )
     };
     ensure!(told().await? == 1, "the notice does not arrive");
@@ -103,15 +103,18 @@ async fn a_file_in_a_report_can_be_refused_and_everybody_is_told_why() -> Result
     );
     a.admin(&["media", "refuse", address, "--yes", "--note", "case 4711"]).await?;
     ensure!(a.admin(&["media", "refused"]).await?.contains("case 4711"));
-    ensure!(a.admin(&["media", "list"]).await?.contains("no account keeps files"));
+    ensure!(a.admin(&["media", "list"]).await?.contains("no account has files"));
     let failed = bob.run(&["save", &local.to_string()]).await?;
     ensure!(failed.error_code() == Some("policy"), "{failed:?}");
     ensure!(
-        format!("{failed:?}").contains("the operator of a.localhost has refused this file"),
+        format!("{failed:?}").contains("the administrator of a.localhost has refused this file"),
         "{failed:?}"
     );
     let again = alice.run(&send).await?;
-    ensure!(format!("{again:?}").contains("the operator of a.localhost has refused this file"), "{again:?}");
+    ensure!(
+        format!("{again:?}").contains("the administrator of a.localhost has refused this file"),
+        "{again:?}"
+    );
     Ok(())
 }
 
@@ -149,6 +152,6 @@ async fn the_operator_sees_the_settings_in_force_and_reloads_them() -> Result<()
     write("")?;
     ensure!(is_shown("log.level file \"warn\"").await?, "{:?}", shown().await?);
     relay.terminate().await?;
-    ensure!(shown().await?.last().is_some_and(|line| line.contains("does not run")));
+    ensure!(shown().await?.last().is_some_and(|line| line.contains("is not running")));
     Ok(())
 }

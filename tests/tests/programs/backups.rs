@@ -216,8 +216,8 @@ async fn a_damaged_backup_is_found_out() -> Result<()> {
     let name = folder.to_str().context("a plain name")?;
     for (args, word) in [
         (["backup", "verify", name], "relay.db is missing, or has changed"),
-        (["backup", "create", name], "nothing is overwritten"),
-        (["backup", "verify", "/etc"], "is no backup"),
+        (["backup", "create", name], "will not be overwritten"),
+        (["backup", "verify", "/etc"], "is not a relay backup"),
     ] {
         let failed = a.admin_output(&args).await?;
         let said = String::from_utf8_lossy(&failed.stderr).into_owned();
@@ -269,7 +269,7 @@ async fn daily_backups_wait_for_the_relay_and_go_on_after_a_kill() -> Result<()>
     };
     a.terminate().await?;
     let (_guard, mut first) = start()?;
-    line_with(&log, "no relay runs").await?;
+    line_with(&log, "no relay is running").await?;
     a.start().await?;
     let made: Value = serde_json::from_str(&line_with(&log, "hashes").await?)?;
     first.kill().await?;

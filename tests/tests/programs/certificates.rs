@@ -231,7 +231,7 @@ async fn a_relay_gets_its_certificate_and_keeps_it_when_the_authority_is_gone() 
     relay.restart().await?;
     served(&client, relay, "chat.a.localhost").await?;
     let line = failure_in_log(relay).await?;
-    ensure!(line.contains("the previous one stays") && line.contains("refused"), "{line}");
+    ensure!(line.contains("the previous certificate stays in use") && line.contains("refused"), "{line}");
     let check = relay.admin_output(&["check"]).await?;
     let said = String::from_utf8_lossy(&[check.stdout, check.stderr].concat()).into_owned();
     ensure!(!check.status.success() && said.contains("acme.authority"), "{said}");

@@ -53,7 +53,7 @@ async fn two_people_meet_and_chat() -> Result<()> {
     hers.press(Key::Enter).await?;
     his.expect("asks").await?;
     his.press(Key::Enter).await?;
-    his.expect("What they wrote is shown after you accept").await?;
+    his.expect("You will see their messages after you accept").await?;
     his.press(Key::Down).await?;
     his.press(Key::Enter).await?;
     his.expect("Hello Bob, do you have a map?").await?;
@@ -74,7 +74,7 @@ async fn two_people_meet_and_chat() -> Result<()> {
     hers.press(Key::Up).await?;
     hers.press(Key::Enter).await?;
     hers.write("+").await?;
-    hers.expect("An emoji or its name").await?;
+    hers.expect("Type an emoji or its name").await?;
     hers.write("thumbsup").await?;
     hers.press(Key::Enter).await?;
     his.expect("👍").await?;
@@ -98,7 +98,7 @@ async fn two_people_meet_and_chat() -> Result<()> {
     his.expect("▌ not for you").await?;
     his.press(Key::Enter).await?;
     his.write("d").await?;
-    his.expect("Delete for everybody").await?;
+    his.expect("Delete for everyone").await?;
     his.press(Key::Down).await?;
     his.press(Key::Enter).await?;
     his.press(Key::Down).await?;
@@ -219,9 +219,9 @@ async fn typing_on_a_request_decides_nothing() -> Result<()> {
     let mut screen = Terminal::start(&alice, &["chat"], 80, 24)?;
     screen.expect("asks").await?;
     screen.press(Key::Enter).await?;
-    screen.expect("wants to talk to you").await?;
+    screen.expect("sent you a message request").await?;
     enter(&mut screen, "Hi Bob, are you ready").await?;
-    screen.expect("you can write after you accept").await?;
+    screen.expect("to reply, accept the request first").await?;
     screen.press(Key::Down).await?;
     screen.press(Key::Enter).await?;
     screen.expect("about the job").await?;
@@ -373,7 +373,7 @@ const HERS: &str = "
                         │   (deleted)
                         │ ──────────────────────────────────────────────────────
                         │ >
- Enter send  Up message  Tab chats  Ctrl+O file  F1 help  Ctrl+Q leave
+ Enter send  Up message  Tab chats  Ctrl+O file  F1 help  Ctrl+Q quit
 ";
 
 /// What Bob sees in the end, on 120 columns.
@@ -401,5 +401,5 @@ const HIS: &str = "
                                   │   (deleted)  ✓✓ read
                                   │ ────────────────────────────────────────────────────────────────────────────────────
                                   │ >
- Enter send  Up message  Tab chats  / commands  Ctrl+O file  Ctrl+F search  F1 help  Ctrl+Q leave
+ Enter send  Up message  Tab chats  / commands  Ctrl+O file  Ctrl+F search  F1 help  Ctrl+Q quit
 ";

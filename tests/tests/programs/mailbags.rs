@@ -357,7 +357,10 @@ async fn alter(relay: &RelayProcess, text: &'static str) -> Result<u64> {
 #[tokio::test]
 async fn a_relay_that_does_not_hold_says_so_and_the_next_one_does() -> Result<()> {
     let scenario = Scenario::start(&[HOLDER, SECOND], &[SECOND], &[]).await?;
-    scenario.relay(RECEIVER).until_logged(0, &["holds nothing for this one", HOLDER, "not-a-holder"]).await?;
+    scenario
+        .relay(RECEIVER)
+        .until_logged(0, &["does not hold mailbags for this relay", HOLDER, "not-a-holder"])
+        .await?;
     scenario.relay(RECEIVER).terminate().await?;
     let texts = letters(3);
     scenario.write(&texts).await?;

@@ -123,7 +123,7 @@ async fn announce_too_late(world: &mut World, mover: Mover) {
     world.never_gets("olga", "the office is closed").await;
     let is_told = async || {
         let lines = world["olga"].history(&chat).await.into_iter().filter_map(|line| line.reason);
-        lines.filter(|reason| reason.contains("lost the right to write")).count() == 1
+        lines.filter(|reason| reason.contains("lost permission to post")).count() == 1
     };
     world.until("olga sees that a post is missing", is_told).await;
 }

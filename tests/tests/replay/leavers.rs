@@ -884,7 +884,7 @@ fn only_a_suspended_colleague_is_shown_as_not_in_use() {
             let chat = world.with(name).await;
             world.operate("a", &format!("accounts {command}")).await;
             world.wait(60).await;
-            assert_eq!(world["ben"].count_lines(&chat, "is not in use").await, lines, "{name}");
+            assert_eq!(world["ben"].count_lines(&chat, "is currently inactive").await, lines, "{name}");
         }
     });
 }

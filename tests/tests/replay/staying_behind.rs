@@ -19,7 +19,9 @@ async fn dispute(world: &mut World) -> RoomId {
 
 /// Asserts that exactly one line names members who have not arrived.
 async fn misses(world: &World, group: RoomId, reader: &str, aliases: &str) {
-    for text in ["no sign of".to_owned(), format!("no sign of {aliases} since")] {
+    for text in
+        ["nothing has been heard from".to_owned(), format!("nothing has been heard from {aliases} since")]
+    {
         assert_eq!(world[reader].count_lines(&Conversation::Room(group), &text).await, 1, "{reader}: {text}");
     }
 }
@@ -153,7 +155,11 @@ fn nobody_is_missed_if_all_follow_in_time_and_a_late_reader_misses_nobody() {
         world.online("bob").await;
         world.wait(10).await;
         for name in ["olga", "bob", "eve"] {
-            assert_eq!(world[name].count_lines(&Conversation::Room(group), "no sign of").await, 0, "{name}");
+            assert_eq!(
+                world[name].count_lines(&Conversation::Room(group), "nothing has been heard from").await,
+                0,
+                "{name}"
+            );
         }
     });
 }
@@ -184,7 +190,10 @@ fn a_late_follower_does_not_miss_a_newcomer_who_has_not_accepted() {
         world.restore_links();
         world.all_hear_each_other("olga adam bob", &group).await;
         world.wait(600).await;
-        assert_eq!(world["bob"].count_lines(&Conversation::Room(group), "no sign of").await, 0);
+        assert_eq!(
+            world["bob"].count_lines(&Conversation::Room(group), "nothing has been heard from").await,
+            0
+        );
     });
 }
 

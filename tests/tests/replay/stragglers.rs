@@ -281,7 +281,7 @@ fn a_newcomer_does_not_see_a_late_arrival_as_an_addition() {
         let group = arrive_late(world).await;
         let chat = Conversation::Room(world["nina"].id_of(&group).await);
         assert_eq!(world["nina"].count_lines(&chat, "added carl").await, 0);
-        assert_eq!(world["nina"].count_lines(&chat, "from before its move: carl").await, 1);
+        assert_eq!(world["nina"].count_lines(&chat, "before its move: carl").await, 1);
     });
 }
 

@@ -49,7 +49,7 @@ const MAX_COMMITS: usize = 8;
 /// change itself.
 const MAX_ATTEMPTS: u64 = 3;
 /// The reason of a change that keeps its place in the order.
-const BEHIND: &str = "it waits for an earlier change about the same person";
+const BEHIND: &str = "waiting for an earlier change that affects the same person";
 
 /// Carries out the wanted changes of a room, as far as this is possible now.
 ///

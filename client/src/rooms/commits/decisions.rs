@@ -136,8 +136,8 @@ fn apply(
         }
         MergeOutcome::Foreign(who) => {
             let why = format!(
-                "{} has added a device in the name of {who} that does not belong to them. Nothing more is sent here; go on in a \
-                 new room, at another relay if you can",
+                "{} has added a device in the name of {who} that does not belong to them. No more messages \
+                 will be sent here; continue in a new chat, at another relay if you can",
                 room.hub
             );
             return desync::mark_broken(tx, room, &why).map(|()| ItemOutcome::Done);

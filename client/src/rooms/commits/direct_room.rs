@@ -69,7 +69,7 @@ async fn provide_with(context: &Context, known: KnownAccount) -> Result<DirectRo
         return Ok(DirectRoomOutcome::Waiting(why));
     }
     let Some(_founder) = context.founders.enter(peer) else {
-        return Ok(DirectRoomOutcome::Waiting("a room with them is being created already".to_owned()));
+        return Ok(DirectRoomOutcome::Waiting("a chat with them is already being created".to_owned()));
     };
     if !begin(context, &known).await? {
         return Ok(DirectRoomOutcome::Ready(Vec::new()));
@@ -282,7 +282,7 @@ pub(crate) async fn invite(
     // This commit can renew the creator's leaf at no cost: see `leaf_renewal`.
     let contents = CommitContents { adds: packages, renew: !room.has_renewed(), ..CommitContents::default() };
     let proposed =
-        room.propose(keys, &contents).map_err(|error| failed("invite them to the room", &error))?;
+        room.propose(keys, &contents).map_err(|error| failed("invite them to the chat", &error))?;
     let commit = own_commit::store(&mut tx, &context.owner, id, proposed, fit)?;
     tx.commit().await?;
     Ok(commit)

@@ -55,8 +55,8 @@ pub(crate) fn take(
         && contradict(&room.room, one, other)
     {
         let why = format!(
-            "{} has decided two different changes for one moment: members may see different rooms. Nothing more is sent \
-             here; go on in a new room, at another relay if you can",
+            "{} has confirmed two conflicting changes, so members may see different versions of this chat. \
+             No more messages will be sent here; continue in a new chat, at another relay if you can",
             room.hub
         );
         desync::mark_broken(tx, room, &why)?;

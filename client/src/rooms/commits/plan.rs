@@ -312,7 +312,7 @@ impl Draft {
 
     fn remove(&mut self, view: &RoomView<'_>, account: &AccountId) -> Step {
         if *account == view.own {
-            return Step::Refused("you cannot remove yourself: leave the room instead".to_owned());
+            return Step::Refused("you cannot remove yourself: leave the group instead".to_owned());
         }
         let Some(leaves) = view.leaves.get(account) else { return Step::Done };
         let has_role = view.context.role(account) > Role::Member;
@@ -367,7 +367,7 @@ impl Draft {
 
     fn transfer(&mut self, view: &RoomView<'_>, account: AccountId) -> Step {
         if account == view.own {
-            return Step::Refused("you cannot transfer the room to yourself".to_owned());
+            return Step::Refused("you cannot transfer the group to yourself".to_owned());
         }
         self.drop_role(&account);
         self.drop_role(&view.own);
@@ -407,7 +407,7 @@ impl Draft {
         let lists = (List::new(self.owners), List::new(self.admins), List::new(self.banned));
         let (Ok(owners), Ok(admins), Ok(banned)) = lists else {
             // Only the last of the changes can exceed a limit. The others are planned again without it.
-            let why = "the room has as many owners, admins or banned people as it can have";
+            let why = "the group has reached its limit of owners, admins or banned people";
             let taken = std::mem::take(plan).taken;
             plan.refused.extend(taken.last().map(|last| (*last, why.to_owned())));
             return;
@@ -420,28 +420,28 @@ impl Draft {
 
 fn not_in_room(change: &RoomChange) -> String {
     let who = change.about().as_ref().map_or_else(String::new, Who::to_string);
-    format!("{who} is not in the room")
+    format!("{who} is not in the group")
 }
 
 /// Explains to the user why the room policy forbids a change.
 pub(crate) fn in_words(rule: PolicyRule) -> String {
     let why = match rule {
         PolicyRule::MayNotAdd => {
-            "your role in the room does not allow you to add people: ask an admin or owner"
+            "your role in the group does not allow you to add people: ask an admin or owner"
         }
         PolicyRule::MayNotRemove => {
-            "only admins and owners remove people, and only those whose role is lower than theirs: ask an owner, or have \
-             the role changed first"
+            "only admins and owners can remove people, and only people with a lower role than their own: \
+             ask an owner, or have the role changed first"
         }
-        PolicyRule::MayNotChange => "your role in the room does not allow this change: ask an owner",
+        PolicyRule::MayNotChange => "your role in the group does not allow this change: ask an owner",
         PolicyRule::SuiteLimit => {
-            "the room has as many devices as its ciphersuite admits: make a new room with the classic suite for more"
+            "the group has as many devices as its ciphersuite allows: for more, create a new group with the classic suite"
         }
-        PolicyRule::NoOwner => "the room would be left without an owner: make somebody else an owner first",
-        PolicyRule::Banned => "they are banned from the room: unban them first",
-        PolicyRule::DeviceTwice => "one of their devices is in the room already",
-        PolicyRule::DirectIsForTwo => "a direct room is for two people: make a group",
-        rule => return format!("the room's policy forbids it ({rule})"),
+        PolicyRule::NoOwner => "the group would be left without an owner: make someone else an owner first",
+        PolicyRule::Banned => "they are banned from the group: unban them first",
+        PolicyRule::DeviceTwice => "one of their devices is already in the group",
+        PolicyRule::DirectIsForTwo => "a direct chat is for two people: create a group instead",
+        rule => return format!("the group's policy forbids it ({rule})"),
     };
     why.to_owned()
 }

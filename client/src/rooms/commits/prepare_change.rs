@@ -233,7 +233,8 @@ async fn prepare_add(
     let agreed = contexts::at(context.vault.read().await?.db()?, &room.room, room.epoch)?;
     if let Some(agreed) = agreed.filter(|agreed| agreed.role(&own) < agreed.policy.add) {
         let least = agreed.policy.add;
-        let why = format!("only {least}s of the room may add people, and you are {}", agreed.role(&own));
+        let why =
+            format!("only {least}s of the group may add people, and your role is {}", agreed.role(&own));
         return Ok(Prepared::Refused(why));
     }
     if change.due > context.relay.time().await {
@@ -346,7 +347,7 @@ async fn prepare_carried(
         if account.as_ref().is_some_and(|account| account.home() != domain)
             && verification::refresh_member(context, &id, domain).await?.home() != domain
         {
-            return Ok(Prepared::Refused(format!("they are no user of {domain}")));
+            return Ok(Prepared::Refused(format!("they are not a user of {domain}")));
         }
         if let Some(why) = first_contact::distrust_reason(context, domain, &id).await? {
             return Ok(Prepared::Postponed(why));
@@ -360,7 +361,7 @@ async fn prepare_carried(
         });
     };
     if is_held {
-        return Ok(Prepared::Postponed("they have moved, and wait for an admin".to_owned()));
+        return Ok(Prepared::Postponed("they have moved, and are waiting for an admin".to_owned()));
     }
     let account = account.filter(|account| of_team.is_none() || *account.home() == home);
     let home = account.as_ref().map_or(&home, |account| account.home());
@@ -445,12 +446,12 @@ async fn claim_carried(
 /// cause: not every client supports the post-quantum one.
 fn without_packages(alias: &Alias, suite: Suite) -> String {
     let why = format!(
-        "{alias} has no device that can be invited now: none has key packages of this room's suite {suite}; it will be retried \
-         with the next connection"
+        "{alias} has no device that can be invited now: none has key packages for this chat's suite \
+         {suite}; it will be retried with the next connection"
     );
     match suite {
         Suite::Classic => why,
-        Suite::PostQuantum => format!("{why}, and a new room with the classic suite takes every device"),
+        Suite::PostQuantum => format!("{why}, and a new group with the classic suite accepts every device"),
     }
 }
 

@@ -74,7 +74,7 @@ fn take_join_request(
         return Ok(());
     }
     if before.is_none() && applicants::count(tx.vault.db()?, &room)? >= MAX_APPLICANTS {
-        let detail = "too many people ask to join a room: withdraw its links with `room unlink`";
+        let detail = "too many people are asking to join a group: revoke its invite links with `room unlink`";
         tx.notice("too-many-applicants", detail.to_owned(), Some(room));
         return Ok(());
     }

@@ -39,11 +39,12 @@ const MAX_UNATTRIBUTED: u64 = 1_000;
 const MAX_POSTPONED: u64 = MAX_UNATTRIBUTED / 2;
 
 /// What is said of a message of a device that its account does not have.
-const UNLISTED: &str = "a message of a device that is not on its account's list; who wrote it is not known";
+const UNLISTED: &str =
+    "a message from a device that is not on its account's device list; the author is unknown";
 /// What is said of a message that a device sent after its revocation.
-const REVOKED: &str = "a message of a device that its account has revoked; who wrote it is not known";
+const REVOKED: &str = "a message from a revoked device; the author is unknown";
 /// What is said of a message in a moved group whose author may no longer write.
-const OVERTAKEN: &str = "a message that arrived after its author had lost the right to write here";
+const OVERTAKEN: &str = "a message that arrived after its author had lost permission to post here";
 
 /// Takes an opened message: at once where its sender is known, and else when they are.
 pub(crate) fn take(
@@ -84,8 +85,8 @@ pub(crate) fn take(
         return refuse(tx, room, &message, REVOKED);
     }
     if unattributed::count(tx.vault.db()?, &room.room)? >= MAX_UNATTRIBUTED {
-        let reason =
-            "too many messages of people wait whose account could not be fetched; ask for this one again";
+        let reason = "too many messages are waiting from people whose accounts could not be fetched; ask the sender \
+             to resend this one";
         return refuse(tx, room, &message, reason);
     }
     unattributed::push(tx.vault.db()?, &message)?;
@@ -357,7 +358,7 @@ fn store_in_chat(
     }
     match MessageBody::from_content(&content) {
         Ok(Some(body)) => put(tx, room, message, true, Ok(&body)),
-        Ok(None) => show_reason(tx, room, message, "a message of a kind that this version does not show"),
+        Ok(None) => show_reason(tx, room, message, "a kind of message that this version cannot show"),
         Err(fault) => show_reason(tx, room, message, &malformed(&fault)),
     }
 }

@@ -202,7 +202,7 @@ fn store_undecrypted(
     {
         return Ok(());
     }
-    let reason = format!("a message from {} could not be opened: {why}", message.origin);
+    let reason = format!("a message from {} could not be decrypted: {why}", message.origin);
     let Some(local) = put_line(tx, room, message, &reason, Some(hash))? else { return Ok(()) };
     let body = BodyHash::new(hash);
     undecrypted::put(tx.vault.db()?, local, &room.room, &body, message.epoch)?;

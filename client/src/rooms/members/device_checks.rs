@@ -18,7 +18,7 @@ use crate::vault::rooms::{foreign_devices, members, room};
 
 /// Reason shown for messages that wait because such a device is in the room.
 const WAITS: &str =
-    "a device is in the room that does not belong to the account that it names: it has to be removed first";
+    "a device in this chat does not belong to the account that it claims: it has to be removed first";
 
 /// Result of checking devices that a commit adds without a proof.
 pub(crate) enum Ownership {
@@ -167,19 +167,19 @@ fn set_foreign(
         return Ok(());
     }
     let detail = match *account == tx.owner.account.id() {
-        true => "a device was brought into the room in your name that is not yours. Nothing is sent there until it is removed, \
-                 which this device does by itself"
+        true => "a device that is not yours was added to the chat in your name. Nothing will be sent there \
+             until it is removed, which this device does automatically"
             .to_owned(),
         false if may_have_moved(tx, room, account, foreign)? => format!(
-            "a device in the room says that {} has moved, which is not confirmed yet. Nothing is sent there until the new relay \
-             confirms it, or an admin removes the device",
+            "a device in the chat claims that {} has moved, which is not confirmed yet. Nothing will be \
+             sent there until the new relay confirms the move, or an admin removes the device",
             room_events::name(tx, account)?
         ),
         false => {
             let who = room_events::name(tx, account)?;
             format!(
-                "a device was brought into the room in the name of {who}, to whom it does not belong. Nothing is sent there until \
-                 it is removed: {who} or an admin has to connect for that"
+                "a device was added to the chat in the name of {who}, but does not belong to them. Nothing \
+                 will be sent there until it is removed, which happens when {who} or an admin connects"
             )
         }
     };

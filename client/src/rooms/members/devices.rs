@@ -109,7 +109,7 @@ pub(crate) fn reconcile(
     let change = RoomChange::Devices { member: Who::Account(*account) };
     let id = changes::insert(tx.vault.db()?, room, &change, Some(account), now)?;
     if due > now {
-        let why = "their other devices go first";
+        let why = "their other devices have to be removed first";
         changes::delay(tx.vault.db()?, id, due, why)?;
     }
     tx.work = true;
@@ -245,7 +245,7 @@ pub(crate) fn describe_missing(
     // The first digits are enough to tell devices apart.
     let names: Vec<String> = missing.iter().map(|device| format!("{}…", &device.to_string()[..16])).collect();
     Ok(Some(format!(
-        "not with every device: {} has no key package of this room's suite {}, and comes in when it has one",
+        "not with every device: {} has no key package for this chat's suite {}, and will join when it has one",
         names.join(", "),
         room.suite
     )))

@@ -387,7 +387,8 @@ fn drop_unpublished_room(tx: &mut ClientTx<'_>, peer: &AccountId) -> Result<(), 
 
 fn report_dropped(tx: &mut ClientTx<'_>, room: &RoomRow, request: &RequestRow) -> Result<(), ClientError> {
     let reason = format!(
-        "{} more messages came before the request was accepted than this device keeps; ask for them again",
+        "{} messages that arrived before you accepted the request exceeded this device's limit; ask the \
+         sender to resend them",
         request.dropped
     );
     let line = Incoming {

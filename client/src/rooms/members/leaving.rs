@@ -35,7 +35,7 @@ const MANAGERS_WAIT_MS: u64 = 1_000;
 const OTHERS_WAIT_MS: u64 = 3_000;
 
 /// Reason that is stored with a room that the user left.
-pub(crate) const LEFT: &str = "you left the room";
+pub(crate) const LEFT: &str = "you left the chat";
 
 /// Processes a member's leave claim, which they made at `time`.
 pub(crate) fn take(

@@ -16,7 +16,7 @@ pub(crate) fn waiting_reason(db: &Connection, room: &RoomId) -> Result<String, V
     Ok(if let Some((offer, hub)) = requests::offers(db, room)?.first() {
         format!("{} invites you to continue this group at {hub}: see `room show`", offer.alias)
     } else if let Some((_, hub)) = declined(db, room)?.first() {
-        format!("you have declined to continue this group at {hub}, and can still follow: see `room show`")
+        format!("you declined to continue this group at {hub}, but can still follow: see `room show`")
     } else {
         "waiting for a member to let this device in".to_owned()
     })

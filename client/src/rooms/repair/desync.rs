@@ -32,7 +32,7 @@ pub(crate) fn mark_desynced(tx: &mut ClientTx<'_>, room: &mut RoomRow, why: &str
     changes::requeue(tx.vault.db()?, &id, now, false)?;
     own_commits::remove(tx.vault.db()?, &id)?;
     lost_states::begin(tx.vault.db()?, &id, true, Millis::default())?;
-    let reason = format!("{why}. This device will rejoin the room automatically");
+    let reason = format!("{why}. This device will rejoin the chat automatically");
     room::set_state(tx.vault.db()?, &id, RoomState::Broken, Some(&reason))?;
     room.state = RoomState::Broken;
     tx.work = true;

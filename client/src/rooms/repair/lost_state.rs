@@ -145,7 +145,7 @@ async fn rejoin(
         if catch_up(context, id, progress).await? {
             return finish_catch_up(context, id).await;
         }
-        let why = "this device has missed changes of the room that its relay no longer has";
+        let why = "this device has missed changes to the chat that its relay no longer has";
         progress.events.extend(desync::report_desynced(context, id, why).await?);
     }
     for _ in 0..MAX_COMMITS {
@@ -210,8 +210,8 @@ async fn give_up(
             RejoinError::Impossible(_) if room.is_group() => {
                 let now = tx.now;
                 room::set_awaited(tx.vault.db()?, id, now)?;
-                let detail = "this device has lost its keys to a group, and asks the members to let it in again. If they or your relay \
-                              have an older version, ask an admin to remove you and to add you again";
+                let detail = "this device has lost its keys to a group, and is asking the members to readmit it. If \
+                     they or your relay use an older version, ask an admin to remove you and add you again";
                 tx.notice("room-lost", detail.to_owned(), Some(*id));
                 tx.compare_rooms_soon()?;
             }

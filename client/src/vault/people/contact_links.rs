@@ -9,8 +9,8 @@ use crate::error::VaultError;
 use crate::vault::account::records;
 
 /// Why a relay's record is refused if it [`contradicts`] a link.
-pub(crate) const OTHER_ACCOUNT: &str = "it is another account than the contact link names, so a relay lies or the link is wrong. \
-    Ask the person for their link by another channel";
+pub(crate) const OTHER_ACCOUNT: &str = "the account differs from the one in the contact link, so either a relay is lying or the link is \
+     wrong. Ask the person for their link through another channel";
 
 /// Stores a link, in place of an earlier one for its alias.
 pub(crate) fn put(db: &Connection, link: &ContactLink, now: Millis) -> Result<(), VaultError> {

@@ -24,7 +24,7 @@ const STORM: usize = 400;
 pub(crate) struct Demo {
     pub(crate) alice: CliUser,
     pub(crate) bob: CliUser,
-    /// Alice's recovery code.
+    /// Alice's recovery phrase.
     words: String,
 }
 
@@ -69,12 +69,12 @@ impl Demo {
         let alice = CliUser::with_home(network, "alice@a.localhost", moving::HOME)?;
         let lines = alice.ok(&["register", alice.alias(), "--relay", alice.relay_url()]).await?;
         let words =
-            lines.iter().find_map(|line| line["recovery_code"].as_str()).context("no recovery code")?;
+            lines.iter().find_map(|line| line["recovery_code"].as_str()).context("no recovery phrase")?;
         let bob = CliUser::register(network, "bob@b.localhost").await?;
         for user in [&alice, &bob] {
             let who = user.ok(&["whoami"]).await?;
             ensure!(who[0]["alias"] == user.alias(), "`whoami` printed {who:?}");
-            output.say(&format!("{} registers and gets a recovery code of 24 words.", user.alias()));
+            output.say(&format!("{} registers and gets a recovery phrase of 24 words.", user.alias()));
         }
         Ok(Self { alice, bob, words: words.to_owned() })
     }

@@ -140,21 +140,21 @@ async fn mistakes_are_named_and_a_backup_restores() -> Result<()> {
     relay.use_postgres(&url)?;
     ensure!(format!("{:?}", relay.admin(&["migrate", "--to", "postgres"]).await).contains("stop it first"));
     relay.terminate().await?;
-    refuses(relay, "has a store of its own").await?;
+    refuses(relay, "has its own store").await?;
     relay.admin(&["migrate", "--to", &url]).await?;
     // As if the command had been killed before its last step.
     server.sql("UPDATE lease SET state = 'arriving'").await?;
     refuses(relay, "was interrupted").await?;
     relay.admin(&["migrate", "--to", "postgres"]).await?;
 
-    refuses(network.relay("b.localhost"), "belongs to the relay of a.localhost").await?;
+    refuses(network.relay("b.localhost"), "belongs to the relay a.localhost").await?;
     fs::write(relay.folder().join("store.secret"), "another secret that is long enough for this")?;
     refuses(relay, "another secret").await?;
     let empty = with_schema(&url, relay.folder());
     for (wrong, why) in [
         (&empty, "the database is empty"),
         (&format!("{url}x"), "does not exist"),
-        (&format!("{url}?ssl=on"), "another parameter"),
+        (&format!("{url}?ssl=on"), "a parameter other than"),
     ] {
         relay.use_postgres(wrong)?;
         refuses(relay, why).await?;
@@ -192,7 +192,7 @@ async fn mistakes_are_named_and_a_backup_restores() -> Result<()> {
     relay.kill().await?;
     relay.admin(&["backup", "restore", &backup]).await?;
     ensure!(
-        format!("{:?}", relay.admin(&["migrate", "--to", "postgres"]).await).contains("has a store already")
+        format!("{:?}", relay.admin(&["migrate", "--to", "postgres"]).await).contains("already has a store")
     );
     relay.use_postgres(&empty)?;
     relay.admin(&["migrate", "--to", "postgres"]).await?;

@@ -161,14 +161,14 @@ async fn trouble_with_tls_is_told_in_words() -> Result<()> {
     let args = register(format!("https://{address}"));
     let args: Vec<&str> = args.iter().map(String::as_str).collect();
     let said = trouble(posthouse(&home, &args)?).await?;
-    ensure!(said.contains("no authority that this machine knows"), "{said}");
+    ensure!(said.contains("an authority that this machine does not trust"), "{said}");
     let said = trouble(relay.command("alice", &args)?).await?;
-    ensure!(said.contains("another name than 127.0.0.1"), "{said}");
+    ensure!(said.contains("not valid for 127.0.0.1"), "{said}");
 
     let args = register(format!("http://{address}"));
     let args: Vec<&str> = args.iter().map(String::as_str).collect();
     let said = trouble(posthouse(&home, &args)?).await?;
-    ensure!(said.contains("write https://"), "{said}");
+    ensure!(said.contains("use https://"), "{said}");
     relay.server.shutdown().await;
     Ok(())
 }

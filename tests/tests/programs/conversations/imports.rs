@@ -280,7 +280,7 @@ async fn the_folder_of_an_iphone_completes_its_text_and_changes_no_author() -> R
         "[15/03/2024, 10:05:00] Bob: ok\n\u{200e}[15/03/2024, 10:06:00] Alice: \u{200e}<attached: plan.pdf>\n",
     )?;
     let mut terminal = Terminal::start(&alice, &["import", &text, "--me", "Alice", "--yes"], 100, 40)?;
-    terminal.expect("import their folder instead").await?;
+    terminal.expect("import the folder that contains them instead").await?;
     ensure!(terminal.end().await? == Some(0), "{}", terminal.screen());
 
     let done = alice.command(&["import", ".", "--me", "Bob", "--yes"]).current_dir(folder).output().await?;
@@ -389,7 +389,7 @@ async fn bad_input_is_named_and_a_long_text_is_kept_whole() -> Result<()> {
     let alice = CliUser::register(&network, ALICE).await?;
     for (content, cause) in [
         ("Dear diary", "begins with \"Dear diary\""),
-        ("PK\x03\x04 and no more", "cut off"),
+        ("PK\x03\x04 and no more", "truncated"),
         (r#"{"name": "Bob", "messages": []}"#, "no messages"),
         (r#"[{"id": "U1", "name": "bob"}]"#, "the whole folder"),
         (r#"{"version": 1}"#, "the whole folder"),
@@ -424,8 +424,8 @@ async fn a_person_at_a_terminal_is_asked() -> Result<()> {
     Room::create(&alice, "Garden", &[], &[]).await?;
     let mut terminal = Terminal::start(&alice, &["import", &sample("wa-android-ambiguous.txt")], 100, 40)?;
     for (question, answer) in [
-        ("Which number is right?", "2"),
-        ("Who are you?", "mira holt"),
+        ("Which option is correct?", "2"),
+        ("Which one is you?", "mira holt"),
         ("Press Enter for none", "garden"),
         ("Import 3 messages?", "y"),
     ] {

@@ -25,15 +25,15 @@ async fn a_move_asks_for_the_code_of_the_new_relay_while_listen_runs() -> Result
 
     let mut terminal = Terminal::start(&alice, &["account", "move", NEW, "--relay", &url], 120, 40)?;
     for (question, answer) in
-        [("[y/N]", "y"), ("words", &words), ("phone number", "+4915112345678"), ("arrives at", "0")]
+        [("[y/N]", "y"), ("words", &words), ("phone number", "+4915112345678"), ("was sent to", "0")]
     {
         terminal.expect(question).await?;
         terminal.write(&format!("{answer}\r")).await?;
     }
-    terminal.wait_for("another try", |screen| screen.matches("arrives at").count() == 2).await?;
+    terminal.wait_for("another try", |screen| screen.matches("was sent to").count() == 2).await?;
     let sent: Value = serde_json::from_slice(&std::fs::read(sms)?)?;
     terminal.write(&format!("{}\r", sent["code"].as_str().context("no code")?)).await?;
-    terminal.expect(&format!("You are {NEW}")).await.map(drop)
+    terminal.expect(&format!("You are now {NEW}")).await.map(drop)
 }
 
 #[tokio::test]

@@ -56,7 +56,7 @@ async fn a_message_is_sent_delivered_and_read_and_its_writer_knows() -> Result<(
     let silent = letter(&alice, bob.alias(), "Hello?").await?;
     bobs.next_of("message").await?;
     let outcome = bob.run(&["typing", alice.alias()]).await?;
-    ensure!(outcome.stderr.contains("switched off"), "{outcome:?}");
+    ensure!(outcome.stderr.contains("turned off"), "{outcome:?}");
     let answer = letter(&bob, alice.alias(), "At nine").await?;
     alices.next_of("message").await?;
     ensure!(states(&alice, &silent, &["--offline"]).await? == ["sent"]);

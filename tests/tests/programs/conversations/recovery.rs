@@ -163,14 +163,14 @@ async fn the_24_words_are_never_silently_unseen() -> Result<()> {
     child.wait().await?;
     for args in [&["whoami"][..], &["rooms", "--offline"]] {
         let said = una.run(args).await?;
-        ensure!(said.code == Some(0) && said.stderr.contains("24 words"), "{said:?}");
+        ensure!(said.code == Some(0) && said.stderr.contains("recovery phrase"), "{said:?}");
         ensure!(said.stderr.contains("posthouse register una@a.localhost"), "{}", said.stderr);
     }
     let shown = una.ok(&["register", una.alias()]).await?;
     let words = shown[0]["recovery_code"].as_str().context("no words")?;
     ensure!(words.split(' ').count() == 24, "{shown:?}");
     let said = una.run(&["whoami"]).await?;
-    ensure!(said.code == Some(0) && !said.stderr.contains("24 words"), "{said:?}");
+    ensure!(said.code == Some(0) && !said.stderr.contains("recovery phrase"), "{said:?}");
 
     // The error about the existing profile comes before the command asks for the recovery code.
     let file = network.folder().join("una.backup").display().to_string();

@@ -133,7 +133,7 @@ async fn five_admins_add_a_newcomer_once() -> Result<()> {
             .filter(|text| text.contains("new@"))
             .collect();
         ensure!(
-            about.len() == 2 && about.contains(&"new@a.localhost joined with the team Sales"),
+            about.len() == 2 && about.contains(&"new@a.localhost joined through the team Sales"),
             "{about:?}"
         );
     }

@@ -11,7 +11,7 @@ async fn quic_is_blocked_but_tcp_passes() -> Result<()> {
     let [_, udp] = network.relay("b.localhost").peer_proxies();
     udp.cut();
     let relay = network.relay("a.localhost");
-    let report = expect_cause(relay, "b.localhost", "quic", &["quic-v1"], &["let UDP pass"]).await?;
+    let report = expect_cause(relay, "b.localhost", "quic", &["quic-v1"], &["allow UDP traffic"]).await?;
     for check in ["tcp", "hello", "canary"] {
         ensure!(verdict(&report, check) == "ok", "{check}: {report:#}");
     }
@@ -26,7 +26,7 @@ async fn tcp_is_blocked_but_quic_passes() -> Result<()> {
     let [tcp, _] = network.relay("b.localhost").peer_proxies();
     tcp.cut();
     let relay = network.relay("a.localhost");
-    let report = expect_cause(relay, "b.localhost", "tcp", &["/tcp/"], &["let TCP pass"]).await?;
+    let report = expect_cause(relay, "b.localhost", "tcp", &["/tcp/"], &["allow TCP traffic"]).await?;
     for check in ["quic", "hello", "canary"] {
         ensure!(verdict(&report, check) == "ok", "{check}: {report:#}");
     }
@@ -43,9 +43,14 @@ async fn quic_and_tcp_are_blocked() -> Result<()> {
     }
     let relay = network.relay("a.localhost");
     let found = ["nothing answers", "QUIC or TCP"];
-    let report =
-        expect_cause(relay, "b.localhost", "addresses", &found, &["whether its relay runs", "firewall"])
-            .await?;
+    let report = expect_cause(
+        relay,
+        "b.localhost",
+        "addresses",
+        &found,
+        &["whether its relay is running", "firewall"],
+    )
+    .await?;
     ensure!(verdict(&report, "quic") == "wrong" && verdict(&report, "tcp") == "wrong", "{report:#}");
     ensure!(verdict(&report, "manifest") == "ok", "{report:#}");
     ensure!(verdict(&report, "hello") == "skipped" && verdict(&report, "canary") == "skipped", "{report:#}");
@@ -72,9 +77,9 @@ async fn a_lane_that_waits_for_ten_minutes_is_stuck() -> Result<()> {
     let backlog = checks.clone().find(|check| check["name"] == "backlog").context("no such check")?;
     ensure!(backlog["verdict"] == "wrong", "{report:#}");
     let found = backlog["found"].as_str().unwrap_or_default();
-    ensure!(found.contains("wait for it, the oldest for 6"), "{report:#}");
+    ensure!(found.contains("are queued for it, the oldest for 6"), "{report:#}");
     ensure!(
-        backlog["remedy"].as_str().is_some_and(|text| text.starts_with("the items are sent when")),
+        backlog["remedy"].as_str().is_some_and(|text| text.starts_with("the items will be sent once")),
         "{report:#}"
     );
     Ok(())

@@ -114,14 +114,14 @@ async fn the_own_relay_does_not_run() -> Result<()> {
     let relay = network.relay("a.localhost");
     relay.terminate().await?;
     let report =
-        expect_cause(relay, "b.localhost", "relay", &["no relay runs on"], &["posthouse-relay serve"])
+        expect_cause(relay, "b.localhost", "relay", &["no relay is running on"], &["posthouse-relay serve"])
             .await?;
     ensure!(verdict(&report, "manifest") == "ok" && verdict(&report, "tcp") == "ok", "{report:#}");
     ensure!(verdict(&report, "canary") == "skipped", "{report:#}");
     // The files that a killed relay has left must not look like a running relay.
     relay.start().await?;
     relay.kill().await?;
-    expect_cause(relay, "b.localhost", "relay", &["no relay runs on"], &["serve"]).await?;
+    expect_cause(relay, "b.localhost", "relay", &["no relay is running on"], &["serve"]).await?;
     relay.start().await?;
     expect_healthy(relay, "b.localhost").await?;
     Ok(())
@@ -181,7 +181,14 @@ async fn the_certificate_is_nobodys() -> Result<()> {
     let server = Server::bind(config.settings()?, clock).await?;
     network.add_override("b.localhost", &server.ready().http)?;
     let relay = network.relay("a.localhost");
-    expect_cause(relay, "b.localhost", "manifest", &["certificate"], &["renew it, for this name"]).await?;
+    expect_cause(
+        relay,
+        "b.localhost",
+        "manifest",
+        &["certificate"],
+        &["renew the certificate for this name"],
+    )
+    .await?;
     server.shutdown().await;
     Ok(())
 }
@@ -286,7 +293,7 @@ async fn the_other_operator_denies_this_relay() -> Result<()> {
 async fn a_peer_takes_calls_but_stores_nothing() -> Result<()> {
     let (network, peer) = with_fake_peer("b.localhost", PeerFaults::default()).await?;
     let relay = network.relay("a.localhost");
-    let found = ["says hello, but has acknowledged nothing"];
+    let found = ["completes the handshake, but has acknowledged nothing"];
     let report = expect_cause(relay, peer.domain(), "canary", &found, &["log", "disk"]).await?;
     ensure!(verdict(&report, "hello") == "ok", "{report:#}");
     let (_, list) = peers_command(relay, &["list"]).await?;
@@ -303,8 +310,8 @@ async fn a_peer_stores_but_its_answer_does_not_come_back() -> Result<()> {
     let faults = PeerFaults { inbox: Inbox::Swallows, ..PeerFaults::default() };
     let (network, peer) = with_fake_peer("b.localhost", faults).await?;
     let relay = network.relay("a.localhost");
-    let found = ["was stored there", "answer has not come back"];
-    expect_cause(relay, peer.domain(), "canary", &found, &["the way back", "peers doctor"]).await?;
+    let found = ["was stored there", "no reply has arrived"];
+    expect_cause(relay, peer.domain(), "canary", &found, &["the return path", "peers doctor"]).await?;
     Ok(())
 }
 
@@ -313,7 +320,7 @@ async fn a_peer_is_too_old_for_canaries() -> Result<()> {
     let faults = PeerFaults { inbox: Inbox::Refuses, ..PeerFaults::default() };
     let (network, peer) = with_fake_peer("b.localhost", faults).await?;
     let relay = network.relay("a.localhost");
-    let found = ["refused it", "invalid-item", "messages may arrive nevertheless"];
+    let found = ["refused the test message", "invalid-item", "ordinary messages may still arrive"];
     expect_cause(relay, peer.domain(), "canary", &found, &["upgrade"]).await?;
     Ok(())
 }

@@ -72,7 +72,7 @@ async fn a_rule_goes_before_the_configuration() -> Result<()> {
     relay.set_variable("POSTHOUSE_PEERS_POLICY", "allow");
     relay.start().await?;
     let checked = relay.admin(&["check"]).await?;
-    ensure!(checked.contains("only with the domains that are listed"), "{checked}");
+    ensure!(checked.contains("only with the listed domains"), "{checked}");
     let (code, report) = peers_command(relay, &["doctor", "b.localhost"]).await?;
     ensure!(code == Some(1) && report["first"]["name"] == "policy", "{report:#}");
     peers_command(relay, &["allow", "b.localhost"]).await?;
@@ -147,7 +147,7 @@ async fn commands_say_what_is_wrong_with_themselves() -> Result<()> {
     ensure!(mode & 0o777 == 0o600, "{mode:o}");
     for (args, words) in [
         (&["peers", "deny", "a.localhost"][..], "is this relay itself"),
-        (&["peers", "show", "nobody.example"], "nothing is known of nobody.example"),
+        (&["peers", "show", "nobody.example"], "nothing is known about nobody.example"),
         (&["peers", "allow", "Not A Domain"], "domain"),
     ] {
         let output = relay.admin_output(args).await?;
@@ -157,6 +157,6 @@ async fn commands_say_what_is_wrong_with_themselves() -> Result<()> {
     relay.terminate().await?;
     let output = relay.admin_output(&["peers", "repin", "b.localhost"]).await?;
     let error = String::from_utf8_lossy(&output.stderr);
-    ensure!(error.contains("no relay runs on") && error.contains("posthouse-relay serve"), "{error}");
+    ensure!(error.contains("no relay is running on") && error.contains("posthouse-relay serve"), "{error}");
     Ok(())
 }

@@ -124,7 +124,7 @@ async fn save_after_damage(relays: &[&str], domain: &str, chunks: usize) -> Resu
     }
     let damaged = network.relay(A).metric("posthouse_media_damaged_total", "").await?;
     ensure!(damaged > 0.0, "the relay has not counted the damage");
-    ensure!(network.relay(A).admin(&["status"]).await?.contains("A damaged part of a file was found"));
+    ensure!(network.relay(A).admin(&["status"]).await?.contains("A damaged file chunk was found"));
     listener.terminate().await
 }
 

@@ -80,7 +80,7 @@ async fn files_that_no_relay_has_are_named_and_the_others_are_saved_and_forwarde
     })
     .await?;
     expect_error(&forwarded, "file-gone", 6)?;
-    ensure!(format!("{forwarded:?}").contains("`posthouse save` of the original"), "{forwarded:?}");
+    ensure!(format!("{forwarded:?}").contains("`posthouse save` on the original"), "{forwarded:?}");
     Ok(())
 }
 

@@ -129,7 +129,7 @@ async fn check_advises_on_each_fault_of_a_mail_server() -> Result<()> {
     relay.set_variable("POSTHOUSE_CODES_SMTP_TLS", "true");
     for (start, port) in [("smtp://relay@", "starttls"), ("smtps://relay@", "smtps")] {
         server.serve(relay, start, port)?;
-        check_advises(relay, "add a private authority").await?;
+        check_advises(relay, "add any private certificate authority").await?;
     }
     relay.set_variable("SSL_CERT_FILE", &server.certificate.to_string_lossy());
     relay.admin(&["check"]).await?;

@@ -107,7 +107,7 @@ async fn a_colleague_comes_and_goes_and_her_groups_outlive_their_owners() -> Res
         .until_line(&anna, "the welcome", |line| line["text"] == "welcome" && line["sender_shown"] == shown)
         .await?;
     deals
-        .until_line(&ben, "the notice", |line| line["text"] == "Anna Berg joined with the team Sales")
+        .until_line(&ben, "the notice", |line| line["text"] == "Anna Berg joined through the team Sales")
         .await?;
 
     scim.patch(&format!("Users/{id}"), json!({"op": "replace", "path": "active", "value": false})).await?;

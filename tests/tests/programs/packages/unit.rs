@@ -83,7 +83,7 @@ fn a_relay_under_the_unit_federates() -> Result<()> {
         relays.exchange_a_text_and_a_file().await.with_context(|| relays.log())?;
         system.root(&format!("systemctl reload {UNIT}")).with_context(|| relays.log())?;
         let status = relays.operator("status")?;
-        ensure!(status.contains("runs") && !status.contains("Federation"), "{status}");
+        ensure!(status.contains("  running, ") && !status.contains("Federation"), "{status}");
         Ok(())
     })
 }

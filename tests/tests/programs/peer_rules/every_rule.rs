@@ -327,7 +327,7 @@ async fn a_relay_that_is_cut_off_is_shown_and_may_be_forgiven() -> Result<()> {
     ensure!(found.as_str().is_some_and(|text| text.contains("forged-origin 4")), "{report:#}");
     ensure!(remedy.as_str().is_some_and(|text| text.contains("peers pardon evil.localhost")), "{report:#}");
     let pardoned = relay.admin(&["peers", "pardon", "evil.localhost"]).await?;
-    ensure!(pardoned.contains("is forgiven"), "{pardoned}");
+    ensure!(pardoned.contains("is pardoned"), "{pardoned}");
     evil.connect_with_hello().await?;
     Ok(())
 }

@@ -72,6 +72,8 @@ pub(crate) fn watched_body(bytes: Bytes, sent: impl Fn(u64)) -> Body {
 pub(crate) fn explain(_: &RelayUrl, error: &(dyn Error + 'static)) -> String {
     match error.downcast_ref::<reqwest::Error>() {
         Some(error) if error.is_timeout() => "the request timed out. Check the network".to_owned(),
-        _ => "the browser gets no answer. Check the network and the address. A relay before version 0.3 answers no web app".to_owned(),
+        _ => "the browser got no response. Check the network and the address. Relays older than version 0.3 \
+             do not support the web app"
+            .to_owned(),
     }
 }

@@ -20,7 +20,7 @@ pub(crate) fn explain(url: &RelayUrl, error: &(dyn Error + 'static)) -> String {
     let last = causes(error).last().map(ToString::to_string).unwrap_or_default();
     // hyper and its proxy tunnel have no public types for these.
     if is_plain(url) && last.contains("invalid HTTP version") {
-        return "it does not speak plain HTTP: write https:// in its URL".to_owned();
+        return "it does not accept plain HTTP: use https:// in its URL".to_owned();
     }
     if causes(error).any(|cause| cause.to_string().starts_with("tunnel error")) {
         return format!("the proxy cannot connect to it ({last}): check HTTPS_PROXY and ALL_PROXY");
@@ -30,7 +30,7 @@ pub(crate) fn explain(url: &RelayUrl, error: &(dyn Error + 'static)) -> String {
         Some(error) if error.is_timeout() => "the request timed out".to_owned(),
         _ => last,
     };
-    format!("{why}. Check that it runs and that the URL is right")
+    format!("{why}. Check that the relay is running and that the URL is correct")
 }
 
 /// Returns an error and its causes, the outermost first.
@@ -65,32 +65,32 @@ fn of_tls(url: &RelayUrl, fault: &rustls::Error) -> String {
     let certificate = match fault {
         rustls::Error::InvalidCertificate(certificate) => certificate,
         rustls::Error::InvalidMessage(_) if url.is_loopback() => {
-            return "it does not speak TLS: write http:// in its URL".to_owned();
+            return "it does not accept TLS: use http:// in its URL".to_owned();
         }
         rustls::Error::InvalidMessage(_) => {
-            return "what answers there does not speak TLS: check host and port".to_owned();
+            return "the server at that address does not use TLS: check the host and port".to_owned();
         }
         other => return format!("TLS failed: {other}"),
     };
     match certificate {
         CertificateError::Expired | CertificateError::ExpiredContext { .. } => {
-            "its certificate has expired: its operator has to renew it, unless this machine's \
-             clock is wrong"
+            "its certificate has expired: check this machine's clock, and if the clock is correct, ask the \
+             relay's administrator to renew the certificate"
                 .to_owned()
         }
         CertificateError::NotValidYet | CertificateError::NotValidYetContext { .. } => {
             "its certificate is not valid yet: check this machine's clock".to_owned()
         }
         CertificateError::NotValidForName | CertificateError::NotValidForNameContext { .. } => {
-            format!("its certificate is for another name than {}: check the URL", url.host())
+            format!("its certificate is not valid for {}: check the URL", url.host())
         }
-        CertificateError::Revoked => "its certificate was revoked: tell its operator".to_owned(),
+        CertificateError::Revoked => "its certificate was revoked: tell its administrator".to_owned(),
         other if is_of_unknown_authority(other) => {
-            "its certificate is from no authority that this machine knows: tell its operator, or \
-             add the authority to this machine's certificates"
+            "its certificate was issued by an authority that this machine does not trust: tell its \
+             administrator, or add the authority to this machine's trusted certificates"
                 .to_owned()
         }
-        other => format!("its certificate is invalid ({other}): tell its operator"),
+        other => format!("its certificate is invalid ({other}): tell its administrator"),
     }
 }
 
@@ -123,14 +123,14 @@ mod tests {
         struct CaUsedAsEndEntity;
         let own = CertificateError::Other(rustls::OtherError(Arc::new(CaUsedAsEndEntity)));
         for (fault, expected) in [
-            (CertificateError::UnknownIssuer, "no authority that this machine knows"),
-            (own, "no authority that this machine knows"),
+            (CertificateError::UnknownIssuer, "an authority that this machine does not trust"),
+            (own, "an authority that this machine does not trust"),
             (CertificateError::Expired, "has expired"),
             (CertificateError::NotValidYet, "clock"),
-            (CertificateError::NotValidForName, "another name than a.example"),
+            (CertificateError::NotValidForName, "not valid for a.example"),
         ] {
             let said = said("https://a.example", rustls::Error::InvalidCertificate(fault));
-            assert!(said.contains(expected) && !said.contains("Check that it runs"), "{said}");
+            assert!(said.contains(expected) && !said.contains("Check that the relay is running"), "{said}");
         }
     }
 

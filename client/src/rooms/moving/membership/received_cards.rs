@@ -178,7 +178,7 @@ fn is_believed(tx: &mut ClientTx<'_>, room: &RoomRow, sender: &AccountId) -> Res
 fn close_on_word_of(tx: &mut ClientTx<'_>, room: &mut RoomRow, card: &Removal) -> Result<(), ClientError> {
     let (own, sender) = (tx.owner.account.id(), room_events::name(tx, &card.sender)?);
     let reason = if card.account == own {
-        format!("{sender} says that you were removed from the room")
+        format!("{sender} says that you were removed from the chat")
     } else {
         format!("{sender} was removed from the group, so their invitation does not count")
     };

@@ -61,7 +61,7 @@ impl Cast {
     pub(super) async fn with_words(&self, device: &CliUser, args: &[&str]) -> Result<()> {
         let done = device.run_with_input(args, &self.words).await?;
         ensure!(done.code == Some(0), "{args:?}: {done:?}");
-        ensure!(!format!("{done:?}").contains("not enrolled"), "{args:?}: {done:?}");
+        ensure!(!format!("{done:?}").contains("not linked to the account"), "{args:?}: {done:?}");
         Ok(())
     }
 

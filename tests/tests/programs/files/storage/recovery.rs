@@ -49,7 +49,7 @@ async fn a_new_relay_and_a_restored_one_delete_nothing_until_they_adopt_the_plac
 
     ensure!(relay.admin(&["media", "adopt"]).await.is_err(), "it did not ask");
     relay.admin(&["media", "adopt", "--yes"]).await?;
-    ensure!(!relay.admin(&["status"]).await?.contains("place for files"));
+    ensure!(!relay.admin(&["status"]).await?.contains("file storage"));
     relay.restart().await?;
     until("the cleaning", async || Ok((!later.exists()).then_some(()))).await
 }
@@ -67,7 +67,7 @@ async fn a_trial_restore_does_not_take_the_place_of_a_version_without_marks() ->
     relay.set_variable("POSTHOUSE_DATA", text(&network.folder().join("second-machine")));
     relay.admin(&["backup", "restore", text(&backup)]).await?;
     relay.start().await?;
-    until_alarm(relay, "from whose backup this one was restored").await?;
+    until_alarm(relay, "from whose backup this store was restored").await?;
     ensure!(!mark.exists());
     Ok(())
 }
@@ -83,9 +83,9 @@ async fn files_that_the_place_lacks_are_reported() -> Result<()> {
     let relay = network.relay(DOMAIN);
     relay.set_variable("POSTHOUSE_MEDIA_STORE", text(&network.folder().join("empty")));
     let said = relay.admin(&["check"]).await?;
-    ensure!(said.contains("the place for files is empty"), "{said}");
+    ensure!(said.contains("the file storage is empty"), "{said}");
     relay.restart().await?;
-    until_alarm(relay, "lacks 1 of the files").await
+    until_alarm(relay, "is missing 1 of the files").await
 }
 
 #[tokio::test]
