@@ -6,6 +6,7 @@ use super::message::{self, SELECT};
 use crate::error::VaultError;
 use crate::model::message::Message;
 use crate::vault::db::columns::int;
+#[cfg(test)]
 use crate::vault::db::sql::Sql as _;
 
 /// Maximum number of messages that are followed from the given one.
