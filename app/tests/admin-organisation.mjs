@@ -25,7 +25,7 @@ export async function bringOrganisation({page, button, row, open, answers, look}
     page
       .getByLabel('CSV file')
       .setInputFiles({name, mimeType: 'application/octet-stream', buffer: Buffer.from(text, 'latin1')});
-  await page.getByText('Nobody has registered yet').waitFor();
+  await page.getByText('No one has registered yet').waitFor();
   await open('People');
   await look('nobody');
   await open('Import a spreadsheet');
@@ -44,7 +44,7 @@ export async function bringOrganisation({page, button, row, open, answers, look}
   assert.equal(links.size, 29);
   await look('imported');
 
-  await open('Show the people');
+  await open('Show people');
   await open('Add a person');
   await page.getByLabel('Full name').fill('Dora Lüders');
   await page.getByLabel('Teams').fill('Bord');
@@ -80,9 +80,9 @@ export async function bringOrganisation({page, button, row, open, answers, look}
   return links;
 }
 
-/** Closes a room, shuts out the device of Bob, and releases his name. */
+/** Closes a chat, blocks Bob's device, and releases his name. */
 export async function helpDesk({page, button, row, open, answers, look}) {
-  await open('Rooms');
+  await open('Chats');
   await answers(button('Close', row('direct')));
   await open('Open', row('(closed)'));
   await button('Close').waitFor();
@@ -90,10 +90,10 @@ export async function helpDesk({page, button, row, open, answers, look}) {
   await open('People');
   await open('Edit', row('bob@'));
   await open('Account and devices');
-  await open('Shut out');
+  await open('Block');
   await look('account');
-  await open('Let in');
-  await answers(button('Release the name'), 'bob@a.localhost');
+  await open('Unblock');
+  await answers(button('Release name'), 'bob@a.localhost');
   await page.locator('.made', {hasText: 'Bob Miller'}).waitFor();
   await look('released');
   await open('Back');

@@ -1,4 +1,4 @@
-/** The page for administrators, behind a proxy that serves it below a path. */
+/** The admin page, behind a proxy that serves it below a path. */
 
 import assert from 'node:assert/strict';
 import {execFileSync, spawn} from 'node:child_process';
@@ -10,7 +10,7 @@ import {bringOrganisation, helpDesk} from './admin-organisation.mjs';
 import {checkRouteTypes} from './admin-routes.mjs';
 import {browser, does, picture, play, setup} from './stage.mjs';
 
-const PAGES = ['Overview', 'People', 'Teams', 'Accounts', 'Invitations', 'Messages', 'Rooms', 'Relays', 'Log'];
+const PAGES = ['Overview', 'People', 'Teams', 'Accounts', 'Invitations', 'Messages', 'Chats', 'Relays', 'Log'];
 const SCREENS = [
   {width: 390, height: 844},
   {width: 1280, height: 720},
@@ -151,7 +151,7 @@ await play(async (cast) => {
   slow.answer();
   await row('Maintenance at ten').waitFor();
   await open('Invitations');
-  await page.getByLabel('For whom').fill('Jürgen');
+  await page.getByLabel('Note').fill('Jürgen');
   await button('Invite').click();
   await row('Jürgen').waitFor();
   await page.mouse.down({clickCount: 2});
@@ -168,7 +168,7 @@ await play(async (cast) => {
 
   console.log('accounts');
   await open('Accounts');
-  await answers(button('Files', row('bob@')), '1,5');
+  await answers(button('Quota', row('bob@')), '1,5');
   await row('0 bytes of 1.5 GiB').waitFor();
   await answers(button('Suspend', row('carol@')), 'Left the company');
   await row('suspended: Left the company').waitFor();
@@ -196,16 +196,16 @@ await play(async (cast) => {
   await answers(button('Delete', row('carol@')), 'Carol@a.localhost');
   await row('deleted by the operator').waitFor();
 
-  console.log('a token that only reads is offered no change');
+  console.log('a read-only token gets no buttons that change anything');
   await button('Sign out').click();
   await signIn(command('tokens', 'create', 'monitor'));
   await page.locator('.numbers').waitFor();
-  await page.getByText('monitor may only read').waitFor();
+  await page.getByText('monitor has read-only access').waitFor();
   for (const name of PAGES.toReversed()) {
     await open(name);
     assert.deepEqual(
       await page.locator('main button').allTextContents(),
-      ['People', 'Accounts', 'Rooms'].includes(name) ? ['Search'] : [],
+      ['People', 'Accounts', 'Chats'].includes(name) ? ['Search'] : [],
       name,
     );
     if (name === 'People') await picture(page, 'admin reader');

@@ -1,5 +1,5 @@
 // @ts-check
-/** The page for administrators: the sign-in and the navigation. It uses the same API as `posthouse-relay`. */
+/** The admin page: the sign-in and the navigation. It uses the same API as `posthouse-relay`. */
 
 import {call, session} from './api.js';
 import {form} from './controls.js';
@@ -23,7 +23,7 @@ const PAGES = {
   Accounts: accountsPage,
   Invitations: invitesPage,
   Messages: messagesPage,
-  Rooms: roomsPage,
+  Chats: roomsPage,
   Relays: relaysPage,
   Log: logPage,
 };
@@ -52,7 +52,7 @@ async function signIn({token}) {
   session.token = token.trim();
   const {name, scope} = await call('GET /token');
   session.mayWrite = scope === 'write';
-  scopeNote.textContent = session.mayWrite ? '' : `${name} may only read`;
+  scopeNote.textContent = session.mayWrite ? '' : `${name} has read-only access`;
   fill(navigation, [Object.keys(PAGES).map((page) => tab(page, () => openPage(page))), tab('Sign out', signOut)]);
   await openPage('Overview');
 }
@@ -67,7 +67,7 @@ async function signOut(reason) {
   scopeNote.textContent = '';
   const command = h('code', {}, 'posthouse-relay tokens create NAME --scope write');
   await show(() => [
-    h('p', {}, 'On the machine of the relay, type: ', command),
+    h('p', {}, "To create a token, run this command on the relay's server: ", command),
     reason && errorLine(reason),
     form({token: {label: 'Token', type: 'password', required: true, size: 40}}, 'Sign in', signIn),
   ]);

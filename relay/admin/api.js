@@ -35,7 +35,7 @@ export async function call(route, ...rest) {
   const response = await fetch(`api${url}${search && `?${search}`}`, {method, headers, body: JSON.stringify(body)});
   // While the relay is down, a proxy answers with a page of its own.
   const result = await response.json().catch(() => {
-    throw new Error(`The relay does not answer (status ${response.status}). Try again in a moment.`);
+    throw new Error(`The relay is not responding (status ${response.status}). Try again in a moment.`);
   });
   if (response.ok) return result;
   throw response.status === 401 ? new Unauthorized(result.error) : new Error(result.error);

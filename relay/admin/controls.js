@@ -100,7 +100,7 @@ export function longTable(rows, layout) {
   function render(count) {
     fill(element, [
       table(rows.slice(0, count), layout),
-      count < rows.length && button('More', async () => render(count * 2)),
+      count < rows.length && button('Show more', async () => render(count * 2)),
     ]);
   }
   render(PAGE_SIZE);

@@ -27,7 +27,8 @@ export function formatSize(bytes) {
 export function parseQuota(text) {
   if (text.trim() === '') return null;
   const value = Number(text.replace(',', '.'));
-  if (!Number.isFinite(value) || value < 0) throw new Error(`"${text}" is no number.`);
+  if (!Number.isFinite(value) || value < 0)
+    throw new Error(`"${text}" is not a valid quota. Enter a number of GiB, such as 1.5.`);
   return Math.round(value * GIB);
 }
 
@@ -44,7 +45,7 @@ export const shortId = (id) => id.slice(0, 16);
 export function formatState({account, deactivated, held, guest_until, listed}) {
   const parts = [
     account ? 'registered' : 'no account yet',
-    deactivated && (held ? 'deactivation held' : 'deactivated'),
+    deactivated && (held ? 'deactivation on hold' : 'deactivated'),
     guest_until && `guest until ${formatDay(guest_until)}`,
     !listed && 'not in the directory',
   ];

@@ -26,11 +26,12 @@ export const personalLinkNote = ({link, full_name, alias}) =>
 
 export function directoryNote() {
   const text =
-    'The directory is switched off, so users see neither people nor teams. ' +
+    'The directory is turned off, so users cannot see people or teams. ' +
     'Set `enabled = true` under `[directory]` in the configuration, and restart the relay.';
   return !session.hasDirectory && h('p', {class: 'alarm'}, withCode(text));
 }
 
 /** @param {{scim: boolean}} entry A person or a team. */
 export const scimNote = ({scim}) =>
-  scim && h('p', {class: 'quiet'}, 'This comes from your provider by SCIM, which can overwrite your changes.');
+  scim &&
+  h('p', {class: 'quiet'}, 'Your identity provider manages this entry through SCIM and can overwrite your changes.');

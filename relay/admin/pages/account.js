@@ -20,22 +20,22 @@ export async function accountPage(name, back) {
   const reload = () => show(() => accountPage(name, back));
 
   async function release() {
-    if (!confirmByAddress(`Give ${account.alias} to a new account, and delete the old one?`, account.alias)) return;
+    if (!confirmByAddress(`Delete the account ${account.alias} and release its name?`, account.alias)) return;
     const person = await call('POST /accounts/{name}/release', {path: {name}});
-    await show(() => [h('h2', {}, 'The name is released'), personalLinkNote(person), toolbar(button('Back', back))]);
+    await show(() => [h('h2', {}, 'Name released'), personalLinkNote(person), toolbar(button('Back', back))]);
   }
 
   const text = account.deleted
-    ? 'The name stays taken until you release it. You then get a link for its next owner.'
-    : 'If all devices and the 24 words are lost, release the name. This deletes the account, and makes a link for ' +
-      'a new one with the same name and teams. Earlier messages do not come back.';
+    ? 'The name stays reserved until you release it. You then get an invitation link for the next person to use it.'
+    : 'If the user has lost all their devices and their recovery phrase, release the name. This deletes the account ' +
+      'and creates an invitation link for a new account with the same name and teams. Old messages are not restored.';
   return [
     h('h2', {}, addressCell(account)),
     toolbar(button('Back', back), accountButtons(account, reload)),
     !account.deleted && devices(account, reload),
-    h('h2', {}, 'A new account'),
+    h('h2', {}, 'Replace this account'),
     h('p', {}, text),
-    button('Release the name', release, 'danger'),
+    button('Release name', release, 'danger'),
   ];
 }
 
@@ -62,14 +62,14 @@ export function accountButtons({account, alias, deleted, suspended, files_quota}
   async function suspend() {
     const reason = prompt(
       `Suspend ${alias}? Their devices cannot connect until you restore the account. ` +
-        'They leave the groups of their teams, and lose their roles there. The reason, which they can read:',
+        "They are removed from their teams' groups and lose their roles there. Reason (visible to the user):",
     );
     if (reason !== null) await call('PUT /accounts/{name}/suspension', {path, body: {reason}}).then(reload);
   }
 
   async function setQuota() {
     const current = typeof files_quota === 'number' ? String(files_quota / GIB) : '';
-    const typed = prompt(`GiB of files that ${alias} may keep. Leave it empty for the relay's default:`, current);
+    const typed = prompt(`File quota for ${alias}, in GiB. Leave empty to use the relay's default:`, current);
     if (typed === null) return;
     await call('PUT /accounts/{name}/quota', {path, body: {files_quota: parseQuota(typed)}}).then(reload);
   }
@@ -82,7 +82,7 @@ export function accountButtons({account, alias, deleted, suspended, files_quota}
   const restore = () => call('DELETE /accounts/{name}/suspension', {path}).then(reload);
   return [
     suspended ? button('Restore', restore) : button('Suspend', suspend),
-    button('Files', setQuota),
+    button('Quota', setQuota),
     button('Delete', remove, 'danger'),
   ];
 }
@@ -95,25 +95,25 @@ function devices({account: name, each}, reload) {
   const toggle = (/** @type {DeviceSummary} */ {device, shut_out}) =>
     call('PATCH /accounts/{name}/devices', {path: {name}, body: {device, shut_out: !shut_out}}).then(reload);
   const text =
-    'Shut out a device that is lost or stolen. The owner sees its id on their other devices, and is asked to ' +
-    'revoke it. Until then, new devices are shut out too.';
+    "Block a device that is lost or stolen. The user sees the device's ID on their other devices and is asked to " +
+    'revoke it. Until they do, new devices are blocked too.';
   return [
     h('h2', {}, 'Devices'),
     h('p', {}, text),
     table(each, {
       columns: [
         {heading: 'device', cell: ({device}) => h('code', {}, shortId(device))},
-        {heading: 'state', cell: deviceState},
-        {heading: 'waiting', cell: ({waiting}) => waiting, isNumber: true},
+        {heading: 'status', cell: deviceState},
+        {heading: 'queued', cell: ({waiting}) => waiting, isNumber: true},
       ],
-      actions: (device) => button(device.shut_out ? 'Let in' : 'Shut out', () => toggle(device)),
+      actions: (device) => button(device.shut_out ? 'Unblock' : 'Block', () => toggle(device)),
     }),
   ];
 }
 
 /** @param {DeviceSummary} device */
 function deviceState({shut_out, connected}) {
-  if (shut_out) return 'shut out';
+  if (shut_out) return 'blocked';
   return connected ? 'connected' : 'not connected';
 }
 
@@ -123,9 +123,9 @@ function deviceState({shut_out, connected}) {
  * @param {string} alias
  */
 function confirmByAddress(question, alias) {
-  const typed = prompt(`${question} This cannot be undone. Type the address to go on:`);
+  const typed = prompt(`${question} This cannot be undone. Type the address to confirm:`);
   if (typed !== null && typed.trim().toLowerCase() !== alias) {
-    throw new Error(`Nothing was deleted: you typed "${typed}", and the address is ${alias}.`);
+    throw new Error(`Nothing was deleted: you typed "${typed}", but the address is ${alias}.`);
   }
   return typed !== null;
 }

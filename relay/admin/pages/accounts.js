@@ -27,7 +27,7 @@ export async function accountsPage(search = '', after = '') {
       columns: [
         {heading: 'address', cell: addressCell},
         {heading: 'devices', cell: ({devices}) => devices, isNumber: true},
-        {heading: 'waiting', cell: ({waiting}) => waiting, isNumber: true},
+        {heading: 'queued', cell: ({waiting}) => waiting, isNumber: true},
         {heading: 'files', cell: filesCell, isNumber: true},
         {heading: 'last seen', cell: ({active}) => formatDay(active)},
       ],
@@ -38,9 +38,9 @@ export async function accountsPage(search = '', after = '') {
           accountButtons(entry, reload),
           button('Details', () => show(() => accountPage(entry.account, reload))),
         ),
-      empty: 'No account was found. People have one when they have registered.',
+      empty: 'No accounts found. People appear here once they have registered.',
     }),
-    accounts.length === PAGE_SIZE && button('More', showNext),
+    accounts.length === PAGE_SIZE && button('Show more', showNext),
   ];
 }
 

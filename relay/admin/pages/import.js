@@ -34,7 +34,11 @@ export function importPage(back) {
     h('h2', {}, 'Import a spreadsheet'),
     h('p', {}, 'Save your list of people as CSV, with headings like these. Only the name is required.'),
     h('pre', {}, EXAMPLE),
-    h('p', {}, 'You see a preview first. An import removes nobody, so you can repeat it with a longer list.'),
+    h(
+      'p',
+      {},
+      'You will see a preview first. An import never removes anyone, so you can repeat it with a longer list.',
+    ),
     h('label', {}, 'CSV file', input),
     toolbar(button('Back', back)),
   ];
@@ -57,7 +61,7 @@ function previewPage(file, report, back) {
     h('h2', {}, 'Preview'),
     summary(report),
     report.invited_before > 0 &&
-      h('label', {class: 'choice'}, replace, 'Replace the earlier links, which then stop working'),
+      h('label', {class: 'choice'}, replace, 'Replace existing invitation links (the old links stop working)'),
     toolbar(
       button('Import', apply, 'main'),
       button('Choose another file', () => show(() => importPage(back))),
@@ -71,13 +75,14 @@ function previewPage(file, report, back) {
  * @param {() => Promise<void>} back
  */
 function resultPage(report, back) {
-  const text = 'The links are in your downloads, in links.csv. Send each person their own; it is valid for 30 days.';
+  const text =
+    'The invitation links were downloaded as links.csv. Send each person their own link. Links are valid for 30 days.';
   return [
-    h('h2', {}, 'Imported'),
+    h('h2', {}, 'Import complete'),
     summary(report),
     report.invited > 0 && h('p', {class: 'made'}, text),
     toolbar(
-      button('Show the people', back, 'main'),
+      button('Show people', back, 'main'),
       report.invited > 0 && button('Download again', async () => download(report.links_csv)),
     ),
     rowsTable(report.rows.filter(({outcome}) => outcome === 'skipped')),
@@ -95,7 +100,7 @@ function summary({rows, new_teams, ignored_columns, invited, invited_before}) {
     'New teams': new_teams.join(', '),
     'Ignored columns': ignored_columns.join(', '),
     'New links': invited,
-    'Earlier links that are still valid': invited_before,
+    'Existing links that are still valid': invited_before,
   });
   return h(
     'ul',
@@ -122,7 +127,8 @@ function rowsTable(rows) {
 
 /** @param {File} file The relay finds its encoding, so it gets the bytes. */
 async function toBase64(file) {
-  if (file.size > MAX_MIB * 2 ** 20) throw new Error(`A file may have at most ${MAX_MIB} MiB. Import it in parts.`);
+  if (file.size > MAX_MIB * 2 ** 20)
+    throw new Error(`The file is larger than ${MAX_MIB} MiB. Split it and import each part.`);
   return btoa(Array.from(new Uint8Array(await file.arrayBuffer()), (byte) => String.fromCharCode(byte)).join(''));
 }
 

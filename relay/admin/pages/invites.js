@@ -10,11 +10,11 @@ import {linkNote} from '../notes.js';
 import {show} from '../view.js';
 
 const FIELDS = {
-  note: {label: 'For whom'},
-  uses: {label: 'People', type: 'number', min: 1, value: 1},
-  days: {label: 'Days', type: 'number', min: 1, max: 3650, value: 7},
-  teams: {label: 'Teams, with commas', placeholder: 'optional'},
-  stay: {label: 'Days as a guest', type: 'number', min: 1, max: 3650, placeholder: 'no guest'},
+  note: {label: 'Note'},
+  uses: {label: 'Number of uses', type: 'number', min: 1, value: 1},
+  days: {label: 'Days valid', type: 'number', min: 1, max: 3650, value: 7},
+  teams: {label: 'Teams (comma-separated)', placeholder: 'optional'},
+  stay: {label: 'Guest access (days)', type: 'number', min: 1, max: 3650, placeholder: 'not a guest'},
 };
 
 /**
@@ -32,11 +32,11 @@ export async function invitesPage(newLink) {
       columns: [
         {heading: 'invitation', cell: ({id, note}) => h('span', {}, note && `${note} `, quiet(id))},
         {heading: 'for', cell: termsCell},
-        {heading: 'people left', cell: ({uses_left}) => uses_left, isNumber: true},
+        {heading: 'uses left', cell: ({uses_left}) => uses_left, isNumber: true},
         {heading: 'expires', cell: ({expires}) => formatTime(expires)},
       ],
       actions: ({id}) => button('Withdraw', () => withdraw(id)),
-      empty: 'No invitation is open.',
+      empty: 'No open invitations.',
     }),
   ];
 }
@@ -56,6 +56,6 @@ async function withdraw(id) {
 
 /** @param {import('../routes.js').InviteSummary} invite */
 function termsCell({person, guest_days, teams = []}) {
-  const who = guest_days ? `guests for ${guest_days} days` : 'anybody with the link';
+  const who = guest_days ? `guests for ${guest_days} days` : 'anyone with the link';
   return person ?? (teams.length > 0 ? `${who}, in ${teams.join(', ')}` : who);
 }

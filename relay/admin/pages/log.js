@@ -16,7 +16,7 @@ export async function logPage() {
         {heading: 'request', cell: ({request, detail}) => h('span', {}, request, detail && quiet(` ${detail}`))},
         {heading: 'result', cell: resultCell},
       ],
-      empty: 'Nothing was changed yet.',
+      empty: 'No changes yet.',
     }),
   ];
 }
@@ -24,5 +24,5 @@ export async function logPage() {
 /** @param {LogEntry} entry */
 function resultCell({done, unfinished}) {
   if (done) return 'done';
-  return unfinished ? 'result unknown' : 'refused';
+  return unfinished ? 'result unknown' : 'rejected';
 }

@@ -11,7 +11,7 @@ import {show} from '../view.js';
 
 const FIELDS = {
   text: {label: 'Text', required: true, size: 50, maxlength: 2000},
-  to: {label: 'To (everybody, if empty)'},
+  to: {label: 'To (empty for everyone)'},
 };
 
 /** @returns {Promise<Content>} */
@@ -24,17 +24,17 @@ export async function messagesPage() {
         {heading: 'time', cell: ({created}) => formatTime(created)},
         {heading: 'by', cell: ({by}) => by ?? 'deleted'},
         {heading: 'about', cell: ({about, about_account}) => about ?? about_account},
-        {heading: 'reason, and messages that the relay cannot check', cell: reasonCell},
+        {heading: 'reason and quoted messages (not verified)', cell: reasonCell},
       ],
       actions: ({id}) => button('Close', () => call('POST /reports/{id}/close', {path: {id}}).then(reload)),
-      empty: 'Nobody has reported anybody.',
+      empty: 'No reports.',
     }),
     h('h2', {}, 'Notices'),
     session.mayWrite && form(FIELDS, 'Send', sendNotice),
     table(notices, {
       columns: [
         {heading: 'time', cell: ({created}) => formatTime(created)},
-        {heading: 'to', cell: ({to}) => to ?? 'everybody'},
+        {heading: 'to', cell: ({to}) => to ?? 'everyone'},
         {heading: 'text', cell: ({text}) => text},
       ],
       actions: ({id}) => button('Withdraw', () => call('DELETE /notices/{id}', {path: {id}}).then(reload)),

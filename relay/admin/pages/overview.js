@@ -16,17 +16,17 @@ export async function overviewPage() {
     'active in 30 days': statistics.active_month,
     'devices': statistics.devices,
     'connected now': statistics.connected,
-    'rooms': statistics.rooms,
-    'waiting messages': statistics.waiting,
+    'chats': statistics.rooms,
+    'queued messages': statistics.waiting,
     'files': formatSize(statistics.files_bytes),
-    'free on the disk': formatSize(statistics.free_bytes),
+    'free disk space': formatSize(statistics.free_bytes),
     'last backup': formatTime(statistics.last_backup),
     'version': statistics.version,
   }).map(([name, value]) => h('div', {}, h('dt', {}, name), h('dd', {}, value)));
   return [
-    alarms.length === 0 && h('p', {class: 'fine'}, 'Everything is in order.'),
+    alarms.length === 0 && h('p', {class: 'fine'}, 'No problems found.'),
     alarms.map(({what, fix}) => h('p', {class: 'alarm'}, h('b', {}, withCode(what)), h('br'), withCode(fix))),
-    statistics.accounts === 0 && h('p', {}, 'Nobody has registered yet. Import or add your people under People.'),
+    statistics.accounts === 0 && h('p', {}, 'No one has registered yet. Go to People to import or add users.'),
     h('dl', {class: 'numbers'}, figures),
   ];
 }

@@ -14,8 +14,8 @@ import {personPage} from './person.js';
 
 const FIELDS = {
   full_name: {label: 'Full name', required: true},
-  sign_in: {label: 'E-mail or sign-in', placeholder: 'optional'},
-  teams: {label: 'Teams, with commas', placeholder: 'optional'},
+  sign_in: {label: 'Email or sign-in', placeholder: 'optional'},
+  teams: {label: 'Teams (comma-separated)', placeholder: 'optional'},
   name: {label: 'Name before the @', placeholder: 'from the full name'},
 };
 
@@ -40,20 +40,22 @@ export async function peoplePage(search = '', after = '') {
         button('Import a spreadsheet', () => show(() => importPage(reload))),
         button('Add a person', () => show(() => addPage(reload))),
       ),
-    searchForm('Name or e-mail', search, peoplePage),
+    searchForm('Name or email', search, peoplePage),
     table(people, {
       columns: [
         {heading: 'person', cell: ({full_name, alias}) => stacked(full_name, alias)},
         {heading: 'sign-in', cell: ({sign_in}) => sign_in},
         {heading: 'teams', cell: ({teams}) => teams.join(', ')},
-        {heading: 'state', cell: formatState},
+        {heading: 'status', cell: formatState},
       ],
       actions: ({id}) => button('Edit', () => edit(id)),
       empty:
-        search || after ? 'Nobody was found.' : 'There is nobody yet. Each person whom you import or add gets a link.',
+        search || after
+          ? 'No one found.'
+          : 'No people yet. You get an invitation link for each person you import or add.',
     }),
     people.length === PAGE_SIZE &&
-      button('More', () => show(() => peoplePage(search, nameOf(people[PAGE_SIZE - 1].alias)))),
+      button('Show more', () => show(() => peoplePage(search, nameOf(people[PAGE_SIZE - 1].alias)))),
   ];
 }
 
@@ -77,20 +79,29 @@ function heldAlarm(held, reload) {
   /** @param {boolean} suspends */
   async function decide(suspends) {
     const question = suspends
-      ? 'Suspend these accounts? They are removed from the groups of their teams.'
-      : 'Keep these people active, although the provider has deactivated them?';
+      ? "Suspend these accounts? They will be removed from their teams' groups."
+      : 'Keep these people active, even though your identity provider has deactivated them?';
     if (confirm(question)) await call('POST /deactivations', {body: {confirm: suspends}}).then(reload);
   }
   const names = held.slice(0, PAGE_SIZE).map(({full_name, alias}) => full_name || alias);
   return h(
     'div',
     {class: 'alarm'},
-    h('b', {}, `The provider has deactivated unusually many people. For ${held.length} of them this waits for you.`),
-    h('p', {}, 'Their accounts still work: ', quiet(names.join(', '), held.length > PAGE_SIZE && ', …')),
+    h(
+      'b',
+      {},
+      `Your identity provider deactivated an unusually large number of people. Deactivations on hold: ${held.length}.`,
+    ),
+    h(
+      'p',
+      {},
+      'These accounts still work until you decide: ',
+      quiet(names.join(', '), held.length > PAGE_SIZE && ', …'),
+    ),
     session.mayWrite &&
       toolbar(
         button('Suspend them', () => decide(true), 'danger'),
-        button('Keep them', () => decide(false)),
+        button('Keep them active', () => decide(false)),
       ),
   );
 }

@@ -34,18 +34,20 @@ export async function personPage(person, back, isSaved = false) {
   const presentTeams = async () => (await call('GET /people/{id}', {path})).teams;
 
   async function toggleListed() {
-    const question = `Hide ${alias}? They leave the groups that follow "everybody", also those that they own.`;
+    const question =
+      `Hide ${alias}? They will be removed from the groups that follow the team "everybody", ` +
+      'including groups that they own.';
     if (!listed || confirm(question)) await change({listed: !listed});
   }
 
   async function invite() {
-    if (!confirm(`Make a new link for ${alias}? Their earlier one ends.`)) return;
+    if (!confirm(`Create a new invitation link for ${alias}? Their previous link will stop working.`)) return;
     const invited = await call('POST /people/{id}/invite', {path});
     await show(() => personPage(invited, back));
   }
 
   async function remove() {
-    if (confirm(`Remove ${alias}? Their link ends, and the name is free.`))
+    if (confirm(`Remove ${alias}? Their invitation link will stop working, and the name will become available.`))
       await call('DELETE /people/{id}', {path}).then(back);
   }
 
@@ -61,7 +63,11 @@ export async function personPage(person, back, isSaved = false) {
       button(listed ? 'Hide from the directory' : 'Show in the directory', toggleListed),
       !account && button('Remove person', remove, 'danger'),
     ),
-    h('p', {class: 'quiet'}, 'Guests and hidden people leave the team "everybody", and the groups that follow it.'),
+    h(
+      'p',
+      {class: 'quiet'},
+      'Guests and hidden people are removed from the team "everybody" and from the groups that follow it.',
+    ),
     isSaved && h('p', {class: 'fine'}, 'Saved.'),
     personalLinkNote(person),
     detailsForm(person, change),
@@ -70,7 +76,7 @@ export async function personPage(person, back, isSaved = false) {
       columns: [{heading: 'team', cell: (team) => team}],
       actions: (team) =>
         button('Remove', async () => change({teams: (await presentTeams()).filter((other) => other !== team)})),
-      empty: 'They are in no team.',
+      empty: 'This person is not in any team.',
     }),
     form({team: {label: 'Team', required: true, list: 'teams'}}, 'Add to team', async ({team}) =>
       change({teams: [...(await presentTeams()), team]}),
@@ -86,9 +92,9 @@ export async function personPage(person, back, isSaved = false) {
 function detailsForm({alias, account, full_name, sign_in}, change) {
   const fields = {
     full_name: {label: 'Full name', value: full_name},
-    sign_in: {label: 'E-mail or sign-in', value: sign_in ?? ''},
+    sign_in: {label: 'Email or sign-in', value: sign_in ?? ''},
     name: {label: 'Name before the @', value: nameOf(alias), disabled: Boolean(account)},
-    days: {label: 'Days as a guest (0: no guest)', type: 'number', min: 0, max: 3650, placeholder: 'unchanged'},
+    days: {label: 'Guest access (days, 0: not a guest)', type: 'number', min: 0, max: 3650, placeholder: 'unchanged'},
   };
   return form(fields, 'Save', ({days, ...names}) => change({...names, guest_days: days ? Number(days) : null}));
 }

@@ -13,12 +13,12 @@ export async function relaysPage() {
     table(await call('GET /peers'), {
       columns: [
         {heading: 'relay', cell: ({domain}) => domain},
-        {heading: 'state', cell: ({state}) => state.is.replaceAll('-', ' ')},
-        {heading: 'waiting', cell: ({backlog}) => backlog.reduce((sum, lane) => sum + lane.items, 0), isNumber: true},
+        {heading: 'status', cell: ({state}) => state.is.replaceAll('-', ' ')},
+        {heading: 'queued', cell: ({backlog}) => backlog.reduce((sum, lane) => sum + lane.items, 0), isNumber: true},
         {heading: 'last error', cell: ({last_error}) => last_error},
       ],
-      actions: (peer) => button(peer.rule ? `Remove the rule (${peer.rule.rule})` : 'Deny', () => toggleRule(peer)),
-      empty: 'This relay knows no other relay yet.',
+      actions: (peer) => button(peer.rule ? `Remove rule (${peer.rule.rule})` : 'Deny', () => toggleRule(peer)),
+      empty: 'No other relays are known yet.',
     }),
   ];
 }
@@ -26,7 +26,7 @@ export async function relaysPage() {
 /** @param {PeerSummary} peer */
 async function toggleRule({domain, rule}) {
   const path = {domain};
-  const question = `Deny ${domain}? No message passes between its users and yours until you allow it again.`;
+  const question = `Deny ${domain}? Its users and yours cannot exchange messages until you allow the relay again.`;
   if (rule) await call('DELETE /peers/{domain}/rule', {path});
   else if (confirm(question)) await call('PUT /peers/{domain}/rule', {path, body: {rule: 'deny'}});
   await show(relaysPage);

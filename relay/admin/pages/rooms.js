@@ -21,7 +21,7 @@ export async function roomsPage(search = '') {
 
   /** @param {RoomSummary} room */
   async function toggle({room: id, closed}) {
-    const question = `Close ${shortId(id)}? Your users neither send nor get messages in it until you open it.`;
+    const question = `Close ${shortId(id)}? Your users cannot send or receive messages in it until you reopen it.`;
     if (closed) await call('DELETE /rooms/{id}/closure', {path: {id}});
     else if (confirm(question)) await call('PUT /rooms/{id}/closure', {path: {id}});
     await show(() => roomsPage(search));
@@ -31,21 +31,21 @@ export async function roomsPage(search = '') {
     h(
       'p',
       {class: 'quiet'},
-      withCode('The relay knows rooms by their ids. A member finds the id with `posthouse room show`.'),
+      withCode("The relay identifies chats by their IDs. A member can look up a chat's ID with `posthouse room show`."),
     ),
-    searchForm('Start of the id', search, roomsPage),
+    searchForm('ID starts with', search, roomsPage),
     longTable(rooms, {
       columns: [
         {
-          heading: 'room',
+          heading: 'chat',
           cell: ({room, closed}) => h('span', {}, h('code', {}, shortId(room)), closed && quiet(' (closed)')),
         },
-        {heading: 'kind', cell: ({kind}) => kind},
+        {heading: 'type', cell: ({kind}) => kind},
         {heading: 'relays', cell: ({relays}) => relays.join(', ')},
         {heading: 'devices', cell: ({devices}) => devices, isNumber: true},
       ],
       actions: (room) => button(room.closed ? 'Open' : 'Close', () => toggle(room)),
-      empty: 'No room was found.',
+      empty: 'No chats found.',
     }),
   ];
 }

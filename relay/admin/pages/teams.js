@@ -13,14 +13,14 @@ import {show} from '../view.js';
 /** @type {import('../controls.js').Layout<PersonSummary>['columns']} */
 const COLUMNS = [
   {heading: 'person', cell: ({full_name, alias}) => stacked(full_name, alias)},
-  {heading: 'state', cell: formatState},
+  {heading: 'status', cell: formatState},
 ];
 
 /** @returns {Promise<Content>} */
 export async function teamsPage() {
   const text =
-    'The owner of a group can let it follow teams, in their own client. Who joins or leaves a team then joins or ' +
-    'leaves the group. The team "everybody" always exists.';
+    "A group's owner can set the group to follow teams in their own client. People who join or leave a team are then " +
+    'added to or removed from the group. The team "everybody" always exists.';
   return [
     directoryNote(),
     h('p', {class: 'quiet'}, text),
@@ -32,7 +32,7 @@ export async function teamsPage() {
         {heading: 'people', cell: ({size}) => size, isNumber: true},
       ],
       actions: (team) => button('Edit', () => show(() => teamPage(team))),
-      empty: 'There is no other team yet.',
+      empty: 'No other teams yet.',
     }),
   ];
 }
@@ -58,7 +58,7 @@ async function teamPage(team, search) {
   }
 
   async function rename() {
-    const name = prompt('The new name. Groups go on following the team.', team.name);
+    const name = prompt('Enter the new team name. Groups will continue to follow the team.', team.name);
     if (name !== null) await change({name});
   }
 
@@ -76,9 +76,9 @@ async function teamPage(team, search) {
       longTable(others, {
         columns: COLUMNS,
         actions: ({id}) => button('Add', () => change({add: [id]})),
-        empty: 'Nobody else was found.',
+        empty: 'No one else found.',
       }),
-    h('h2', {}, `In the team: ${members.length}`),
+    h('h2', {}, `Members: ${members.length}`),
     longTable(members, {columns: COLUMNS, actions: ({id}) => button('Remove', () => change({remove: [id]}))}),
   ];
 }
