@@ -94,7 +94,7 @@ await play(async (cast) => {
   await keyboard.type(alice.alias);
   await reach(page, 'More');
   await keyboard.press('Enter');
-  await reach(page, 'Address of the relay');
+  await reach(page, 'Relay URL');
   await keyboard.type(alice.relay);
   await keyboard.press('Enter');
   await desktopStep('its passphrase', 'the web app has none', async () => {
@@ -106,7 +106,7 @@ await play(async (cast) => {
   });
   await page.locator('.words li').nth(23).waitFor();
   const words = await page.locator('.words li').allTextContents();
-  await reach(page, 'I have noted them');
+  await reach(page, 'I have saved it');
   await keyboard.press('Enter');
   for (const field of await page.locator('[data-word]').all()) {
     await reach(page, await field.evaluate((element) => element.labels[0].textContent));
@@ -189,7 +189,7 @@ await play(async (cast) => {
     await alice.sees('Hello Alice');
     low.push(...(await faint(page, CONTRAST)));
     await alice.settings('Backup');
-    await page.getByText('There is no backup yet').waitFor();
+    await page.getByText('No backup yet').waitFor();
     low.push(...(await faint(page, CONTRAST)));
     await page.keyboard.press('Escape');
     await alice.toList();

@@ -34,7 +34,7 @@ async function reviewStep(page, name) {
 
 async function choosePassphrase(page, passphrase, button = 'Next') {
   await page.getByLabel('Choose a passphrase').fill(passphrase);
-  await page.getByLabel('The passphrase again').fill(passphrase);
+  await page.getByLabel('Confirm passphrase').fill(passphrase);
   await press(page, button);
 }
 
@@ -59,19 +59,19 @@ async function firstRun(cast) {
   await press(page, 'Create an account');
   await page.getByLabel('Your new address').fill('Dora Dahl@c.localhost');
   await press(page, 'Create an account');
-  await hasError(page, 'Your new address', 'No spaces in the name');
+  await hasError(page, 'Your new address', 'cannot contain spaces');
 
   await page.getByLabel('Your new address').fill('dahl@c.localhost');
   await page.getByLabel('Your name').fill('Dora Dahl');
   await page.getByText('More', {exact: true}).click();
-  await page.getByLabel('Address of the relay').fill(url);
+  await page.getByLabel('Relay URL').fill(url);
   await reviewStep(page, 'address');
   await press(page, 'Create an account');
   await desktopStep('the first run warns of a weak passphrase', NO_PASSPHRASE, async () => {
     await page.getByLabel('Choose a passphrase').fill('a');
     await page.getByText('easy to guess').waitFor();
-    await press(page, 'Use it anyway');
-    await hasError(page, 'The passphrase again', 'differ');
+    await press(page, 'Use anyway');
+    await hasError(page, 'Confirm passphrase', 'do not match');
     await reviewStep(page, 'passphrase');
     await choosePassphrase(page, PASSPHRASE);
   });
@@ -91,7 +91,7 @@ async function firstRun(cast) {
   await page.getByText('password manager').waitFor();
   assert.equal(await page.evaluate(() => navigator.clipboard.readText()), words.join(' '));
   await reviewStep(page, 'words');
-  await press(page, 'I have noted them');
+  await press(page, 'I have saved it');
   for (const field of await page.locator('[data-word]').all())
     await field.fill(words[Number(await field.getAttribute('data-word'))]);
   await press(page, 'Next');
@@ -110,18 +110,18 @@ async function forget(dora, url, words) {
   await press(page, 'Lock Posthouse');
   await page.getByLabel('Passphrase').fill('wrong');
   await press(page, 'Unlock');
-  await hasError(page, 'Passphrase', 'is wrong');
+  await hasError(page, 'Passphrase', 'Incorrect passphrase');
   await reviewStep(page, 'locked');
-  await press(page, 'Forgot the passphrase?');
+  await press(page, 'Forgot passphrase?');
   await press(page, /^Back$/);
-  await press(page, 'Forgot the passphrase?');
-  await page.getByLabel('24 words').fill(words.join(' '));
+  await press(page, 'Forgot passphrase?');
+  await page.getByLabel('Recovery phrase').fill(words.join(' '));
   assert.equal(await page.getByLabel('Address', {exact: true}).inputValue(), dora.alias);
   await reviewStep(page, 'recover');
   await page.getByText('More', {exact: true}).click();
-  await page.getByLabel('Address of the relay').fill(url);
+  await page.getByLabel('Relay URL').fill(url);
   await press(page, 'Recover my account');
-  await choosePassphrase(page, 'a', 'Use it anyway');
+  await choosePassphrase(page, 'a', 'Use anyway');
   await page.getByRole('navigation', {name: 'Chats'}).waitFor();
   await page.getByRole('navigation', {name: 'Accounts'}).waitFor({state: 'hidden'});
   assert.ok(existsSync(join(dora.env.POSTHOUSE_HOME, 'default/vault.db')));
@@ -154,12 +154,12 @@ async function severalAccounts(alice, bob) {
   const shows = (alias) => page.getByRole('button', {name: `Your account: \u2068${alias}`}).waitFor();
   const add = async () => {
     await press(page, 'Your account');
-    await page.getByRole('menuitem', {name: 'Add an account'}).click();
+    await page.getByRole('menuitem', {name: 'Add account'}).click();
   };
 
   console.log('adding an account can be cancelled');
   await add();
-  await page.getByRole('heading', {name: 'Add an account'}).waitFor();
+  await page.getByRole('heading', {name: 'Add account'}).waitFor();
   await review(page, 'add an account');
   await press(page, 'Cancel');
   await shows(alice.alias);
@@ -167,7 +167,7 @@ async function severalAccounts(alice, bob) {
 
   const remove = async () => {
     await page.getByRole('button', {name: new RegExp(`Remove .${CLUB}`)}).click();
-    await press(page, byForm({desktop: 'Remove from this window', phone: 'Remove from this app'}));
+    await press(page, 'Remove from this app');
   };
   const profile = await byForm({
     async desktop() {
@@ -240,9 +240,9 @@ async function backup(alice) {
     ];
     window.showSaveFilePicker = () => answers.shift()();
   });
-  await press(page, 'Write a backup');
-  await press(page, 'Save the backup');
-  await press(page, 'Save the backup');
+  await press(page, 'Create backup');
+  await press(page, 'Save backup');
+  await press(page, 'Save backup');
   await page.getByText(/Last backup.*on a stick/).waitFor();
   const bytes = await page.evaluate(async () => {
     const handle = await (await navigator.storage.getDirectory()).getFileHandle('on a stick');
@@ -252,8 +252,8 @@ async function backup(alice) {
   await verify(join(setup.folder, 'picked'));
 
   await page.evaluate(() => (window.showSaveFilePicker = undefined));
-  await press(page, 'Write a backup');
-  const [download] = await Promise.all([page.waitForEvent('download'), press(page, 'Save the backup')]);
+  await press(page, 'Create backup');
+  const [download] = await Promise.all([page.waitForEvent('download'), press(page, 'Save backup')]);
   assert.equal(download.suggestedFilename(), `${alias}.posthouse-backup`);
   await verify(await download.path());
   await alice.dismiss();

@@ -36,12 +36,12 @@ async function refusals(phone, link) {
   site.changed.clear();
 
   const old = await openWith(phone, () => delete Navigator.prototype.locks);
-  await heading(old, 'does not run in this browser');
+  await heading(old, 'This browser is not supported');
   await review(old, 'start unsupported');
   const hidden = await openWith(phone, () => {
     StorageManager.prototype.getDirectory = () => Promise.reject(new DOMException('', 'SecurityError'));
   });
-  await heading(hidden, 'cannot store anything');
+  await heading(hidden, 'cannot store data');
   await review(hidden, 'start private');
   const asIphone = (value) => Object.defineProperty(navigator, 'userAgent', {value});
   const ios = await openWith(phone, asIphone, IPHONE, invited(link));
@@ -75,12 +75,12 @@ async function firstRun({page}, link) {
 
   // The app is closed before the words are noted.
   await page.reload();
-  await page.getByText('The browser may delete the data').waitFor();
+  await page.getByText("The browser may delete this app's data").waitFor();
   await review(page, 'storage warning');
-  await button(page, 'Note the 24 words').tap();
+  await button(page, 'Save recovery phrase').tap();
   await page.locator('.words li').nth(23).waitFor();
   assert.deepEqual(await page.locator('.words li').allTextContents(), words);
-  await button(page, 'I have noted them').tap();
+  await button(page, 'I have saved it').tap();
   for (const input of await page.locator('[data-word]').all())
     await input.fill(words[Number(await input.getAttribute('data-word'))]);
   await button(page, 'Next').tap();

@@ -109,8 +109,8 @@ await play(async (cast) => {
     await page.keyboard.press('ContextMenu');
     await page.getByRole('menu').waitFor();
     await review(page, 'menu of a chat');
-    await pick('Pin to the top');
-    await mark('Bob Birke', 'Pinned to the top').waitFor();
+    await pick('Pin chat');
+    await mark('Bob Birke', 'Pinned chat').waitFor();
     await lists('Bob Birke', 'Garden', 'Carol Weiß');
   });
 
@@ -136,7 +136,7 @@ await play(async (cast) => {
     await row('Garden').getByText('The roses are out').waitFor();
     assert.equal(await page.title(), 'Posthouse');
     await does('bob', 'send', 'Garden', `@${alice.alias} look`);
-    await mark('Garden', 'You are mentioned').waitFor();
+    await mark('Garden', 'You were mentioned').waitFor();
     await hasTitle('(1) Posthouse');
     await review(page, 'list');
     await menu('Garden', 'Mark as read');
@@ -154,7 +154,7 @@ await play(async (cast) => {
     await archive.waitFor();
     await does('carol', 'send', alice.alias, 'Are you there?');
     await archive.getByRole('img', {name: '1 unread chat'}).click();
-    await menu('Carol', 'Remove from the archive');
+    await menu('Carol', 'Unarchive');
     await row('Garden').waitFor();
   });
 
@@ -171,8 +171,8 @@ await play(async (cast) => {
     await dialog.getByText(sentence(`Block ${erin.alias}?`)).waitFor();
     // Enter cancels a grave step.
     await page.keyboard.press('Enter');
-    await press(page, 'Refuse');
-    await press(dialog, 'Refuse');
+    await press(page, 'Decline');
+    await press(dialog, 'Decline');
     await row(erin.alias).waitFor({state: 'detached'});
     await page.setViewportSize(size);
   });
@@ -184,7 +184,7 @@ await play(async (cast) => {
     await reviewNarrow('new chat');
     await input.fill('bbo@b.localhost');
     await input.press('Enter');
-    await dialog.getByText('There is nobody with this address').waitFor();
+    await dialog.getByText('No account has this address').waitFor();
     await input.fill('weiß');
     await input.press('Enter');
     await alice.sees('Hello from carol');
@@ -198,7 +198,7 @@ await play(async (cast) => {
   await step('a broadcast list is made of names without a domain', async () => {
     await newChat();
     await press(dialog, 'Broadcast lists');
-    await dialog.getByLabel('nobody else sees it').fill('Neighbours');
+    await dialog.getByLabel('only visible to you').fill('Neighbours');
     await dialog.getByLabel('Name or address').fill('dave');
     await page.keyboard.press('Enter');
     await dialog.locator('.tag', {hasText: dave.alias}).waitFor();
@@ -221,18 +221,18 @@ await play(async (cast) => {
   await step('a chat is cleared or deleted only after a question', async () => {
     await alice.choose('Carol');
     await alice.sees('Hello from carol');
-    await menu('Carol', 'Clear the chat');
+    await menu('Carol', 'Clear chat');
     await dialog.getByText('This cannot be undone').waitFor();
     await press(dialog, 'Cancel');
     assert.equal(await stored('Hello from carol'), 1);
-    await menu('Carol', 'Clear the chat');
-    await press(dialog, 'Clear the chat');
+    await menu('Carol', 'Clear chat');
+    await press(dialog, 'Clear chat');
     await alice.returnTo('Carol');
     await page.locator('.message-list.empty').waitFor();
     assert.equal(await stored('Hello from carol'), 0);
     await page.getByLabel('Write a message').fill('never mind');
-    await menu('Carol', 'Delete the chat');
-    await press(dialog, 'Delete the chat');
+    await menu('Carol', 'Delete chat');
+    await press(dialog, 'Delete chat');
     await row('Carol').waitFor({state: 'detached'});
     await page.reload();
     await alice.toList();
@@ -252,7 +252,7 @@ await play(async (cast) => {
     await alice.search('玻');
     await dialog.getByRole('option', {name: '玻璃'}).waitFor();
     await page.getByRole('searchbox').fill('zzz');
-    await dialog.getByText('Nothing found').waitFor();
+    await dialog.getByText('No results').waitFor();
     await page.getByRole('searchbox').fill('seed');
     await dialog.getByRole('option', {name: 'seed order.txt'}).waitFor();
     await page.getByRole('searchbox').fill('rde');
@@ -266,7 +266,7 @@ await play(async (cast) => {
     await details('Garden');
     await hasTitle('Posthouse');
     await press(panel, 'Invite');
-    await page.getByLabel('An admin decides on each person').check();
+    await page.getByLabel('Require admin approval').check();
     await reviewNarrow('invite links');
     await press(dialog, 'New link');
     const link = await page.locator('.link-text').textContent();
@@ -284,10 +284,10 @@ await play(async (cast) => {
     await alice.uncoverChat();
     await press(bar, '1 more');
     await review(page, 'applicants');
-    await press(waiting, 'Refuse');
-    await press(dialog, 'Refuse');
+    await press(waiting, 'Decline');
+    await press(dialog, 'Decline');
     await alice.seesInList(mark('Garden', '1 person wants to join'), 'Garden');
-    await press(bar, 'Let in');
+    await press(bar, 'Approve');
     await bar.waitFor({state: 'hidden'});
     await alice.returnToDetails();
     await panel.getByText('4 members').waitFor();
@@ -298,7 +298,7 @@ await play(async (cast) => {
     await details('Garden');
     await panel.getByRole('button', {name: 'Carol Weiß'}).click();
     await pick('Remove and ban');
-    await dialog.getByText('nobody can add them again').waitFor();
+    await dialog.getByText('no one can add them again').waitFor();
     await reviewNarrow('question');
     assert.deepEqual((await group()).rules.banned, []);
     await press(dialog, 'Remove and ban');
@@ -306,33 +306,33 @@ await play(async (cast) => {
     const banned = panel.locator('section', {has: page.getByRole('heading', {name: 'Banned'})});
     await banned.getByText('Carol Weiß').scrollIntoViewIfNeeded();
     await review(page, 'banned');
-    await press(banned, 'Lift the ban');
+    await press(banned, 'Unban');
     await banned.waitFor({state: 'detached'});
     await press(panel, 'Add');
     await dialog.getByRole('button', {name: 'Carol Weiß'}).click();
     await reviewNarrow('add people');
-    await press(dialog, 'Add people');
+    await press(dialog, 'Add members');
     await panel.getByRole('button', {name: 'Carol Weiß'}).waitFor();
     await panel.getByRole('button', {name: 'Bob Birke'}).click();
-    await pick('Make an owner');
-    await dialog.getByText('can take your own role away').waitFor();
-    await press(dialog, 'Make an owner');
+    await pick('Make owner');
+    await dialog.getByText('can also take away your role').waitFor();
+    await press(dialog, 'Make owner');
     await alice.seesBeside(page.locator('.event', {hasText: /Bob Birke.* is now an owner/}));
   });
 
   await step('the rules of a group are set by those who may, and shown to all', async () => {
     await details('Garden');
-    await press(panel, 'Who may do what');
-    await dialog.getByLabel('Add people').selectOption('Only owners');
+    await press(panel, 'Permissions');
+    await dialog.getByLabel('Add members').selectOption('Only owners');
     await reviewNarrow('rules');
     await press(dialog, 'Save');
-    await event('You changed who may do what');
+    await event('You changed the group permissions');
     assert.equal((await group()).rules.add, 'owner');
     await does('bob', 'room', 'demote', 'Garden', alice.alias);
-    await event('You are now an ordinary member');
-    await panel.getByRole('button', {name: 'Rename the group'}).waitFor({state: 'detached'});
+    await event('You are now a regular member');
+    await panel.getByRole('button', {name: 'Rename group'}).waitFor({state: 'detached'});
     assert.deepEqual(await panel.locator('.tile').allTextContents(), ['Mute', 'Search']);
-    await press(panel, 'Who may do what');
+    await press(panel, 'Permissions');
     assert.equal(await dialog.locator('select:disabled').count(), 3);
     await page.keyboard.press('Escape');
     await does('bob', 'room', 'promote', 'Garden', alice.alias, '--owner');
@@ -382,8 +382,8 @@ await play(async (cast) => {
     );
     await page.reload();
     await details('Garden');
-    const timer = panel.getByLabel('Nachrichten verschwinden');
-    await timer.selectOption('nach vier Wochen');
+    const timer = panel.getByLabel('Verschwindende Nachrichten');
+    await timer.selectOption('4 Wochen');
     await page.getByRole('dialog').getByRole('button', {name: 'Einschalten'}).click();
     await event('Sie haben eingestellt, dass Nachrichten 4 Wochen nach dem Lesen verschwinden');
     // The panel may be drawn again at any moment, so the choice is found and measured in one go.

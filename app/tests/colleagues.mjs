@@ -19,14 +19,14 @@ await play(async (cast) => {
   console.log('a personal invitation has the name');
   await page.getByLabel('Paste your invitation').fill(hire('anna', 'Anna Berg'));
   await press('Next');
-  await page.getByText('Your organisation has chosen it').waitFor();
+  await page.getByText('Your organisation chose this address').waitFor();
   await press('Create an account');
   await anna.noteWords();
 
   console.log('a colleague is found by name, and gets no request');
   await press('New chat');
   await page.getByLabel('Name, address or invite link').fill('mull');
-  await press('Bob Müller Name from your organisation');
+  await press('Bob Müller Name provided by your organisation');
   await anna.say('Hello Bob');
   await until(async () => (await does('bob', 'chats')).some(({name}) => name?.name === 'Anna Berg' && name.colleague));
   await page.locator('.chat-row .colleague').waitFor();
@@ -41,10 +41,10 @@ await play(async (cast) => {
   await page.getByLabel('Large group').check();
   await review(page, 'new group with a team');
   await press('Create');
-  await anna.sees('joined with the team');
+  await anna.sees('joined through the team');
   assert.equal((await does('anna', 'room', 'show', 'Offers'))[0].suite, '0x0003');
   await anna.openDetails();
-  await press('Take out of the directory');
+  await press('Remove from the directory');
   await page.getByRole('button', {name: 'List in the directory'}).waitFor();
   await review(page, 'teams of a group');
   assert.deepEqual((await does('bob', 'directory', '--groups'))[0].groups, []);
@@ -53,7 +53,7 @@ await play(async (cast) => {
   await does('bob', 'room', 'create', 'Choir');
   await does('bob', 'room', 'publish', 'Choir');
   await press('New chat');
-  await press('Groups of your organisation');
+  await press('Groups in your organisation');
   await press('Choir');
   await press(/^Join$/);
   await until(async () => (await does('bob', 'room', 'show', 'Choir')).some(({members}) => members === 2));

@@ -99,10 +99,7 @@ await play(async (cast) => {
     await attach(picture);
     await page.getByRole('switch', {name: 'View once'}).check();
     await page.getByRole('button', {name: 'Add files or a poll'}).click();
-    const sources = byForm({
-      desktop: ['Pictures and files'],
-      phone: ['Take a photo', 'Record a video', 'Gallery', 'File'],
-    });
+    const sources = byForm({desktop: ['Pictures and files'], phone: ['Take photo', 'Record video', 'Gallery', 'File']});
     assert.deepEqual(await page.getByRole('menuitem').allTextContents(), [...sources, 'Poll']);
     await page.keyboard.press('Escape');
     const {files} = await sent(() => composer.getByRole('button', {name: 'Send'}).click());
@@ -112,11 +109,11 @@ await play(async (cast) => {
   await step('a slip sends no poll, loses none, and starts no recording', async () => {
     await page.getByRole('button', {name: 'Add files or a poll'}).click();
     await page.getByRole('menuitem', {name: 'Poll'}).click();
-    await page.getByLabel('Answer 1').waitFor();
+    await page.getByLabel('Option 1').waitFor();
     await page.keyboard.type('When?\nMonday\nTuesday\n');
-    assert.equal(await focusedName(), 'Answer 3');
+    assert.equal(await focusedName(), 'Option 3');
     await page.mouse.click(5, 5);
-    await page.getByLabel('Answer 3').fill('Friday');
+    await page.getByLabel('Option 3').fill('Friday');
     await page.getByRole('dialog').getByRole('button', {name: 'Send'}).dblclick();
     await page.locator('.poll', {hasText: 'Friday'}).waitFor();
     await composer.locator('textarea').fill('after the poll');
@@ -154,14 +151,14 @@ await play(async (cast) => {
     await record();
     await page.keyboard.press('Escape');
     await recorder.getByRole('button', {name: 'Play'}).waitFor();
-    await recorder.getByRole('button', {name: 'Discard the recording'}).click();
+    await recorder.getByRole('button', {name: 'Discard recording'}).click();
     await page.getByRole('button', {name: 'Undo'}).click();
-    await recorder.getByRole('button', {name: 'Discard the recording'}).click();
+    await recorder.getByRole('button', {name: 'Discard recording'}).click();
 
     await record();
     await alice.choose(BOB);
     await openRow('Draft: Voice message');
-    await recorder.getByRole('button', {name: 'Discard the recording'}).click();
+    await recorder.getByRole('button', {name: 'Discard recording'}).click();
 
     await isStored(0);
     await record();
@@ -189,7 +186,7 @@ await play(async (cast) => {
     await input.press('Control+V');
     await hasText('Beans\t12');
     assert.equal(await remove.count(), 0);
-    await page.getByRole('button', {name: 'Add the picture'}).click();
+    await page.getByRole('button', {name: 'Attach picture'}).click();
     await remove.click();
     await input.fill('');
     await copy('');

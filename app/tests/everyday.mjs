@@ -37,17 +37,17 @@ async function composer(alice) {
   await page.getByRole('button', {name: 'Send as a file'}).click();
   await page.getByRole('button', {name: 'Remove \u2068text.txt'}).click();
   await page.getByRole('button', {name: 'Record a voice message'}).click();
-  await page.getByRole('button', {name: 'Discard the recording'}).click();
+  await page.getByRole('button', {name: 'Discard recording'}).click();
   await page.getByRole('button', {name: 'Undo'}).waitFor();
   await input.waitFor();
 }
 
 async function messageMenu(alice) {
   const {page} = alice;
-  await alice.act('Look', 'Who has it');
+  await alice.act('Look', 'Message info');
   await page.getByRole('dialog').getByText(BOB).waitFor();
   await alice.dismiss();
-  await alice.act('Look', 'Pin for everybody');
+  await alice.act('Look', 'Pin for everyone');
   await alice.sees('You pinned a message');
   await alice.act('Look', 'Forward');
   await page.getByRole('checkbox', {name: BOB}).check();
@@ -98,7 +98,7 @@ async function changesElsewhere({page}) {
 async function settings(alice) {
   const {page} = alice;
   await alice.settings('Appearance');
-  await page.getByLabel('Colours').selectOption('Dark');
+  await page.getByLabel('Theme').selectOption('Dark');
   await page.locator('html[data-theme=dark]').waitFor();
   await page.getByLabel('Language').selectOption('Deutsch');
   await page.locator('html[lang=de][data-ready=open]').waitFor();

@@ -42,7 +42,7 @@ async function link(first, second) {
   await press(page, /Link this/);
   await page.getByLabel('Address', {exact: true}).fill(first.alias);
   await page.getByText('More', {exact: true}).click();
-  await page.getByLabel('Address of the relay').fill(first.relay);
+  await page.getByLabel('Relay URL').fill(first.relay);
   await press(page, 'Next');
   await first.settings('Devices');
   await press(first.page, 'Link a device');
@@ -52,7 +52,7 @@ async function link(first, second) {
     .getByRole('textbox')
     .fill(await page.locator('.link-code').textContent());
   await first.page.keyboard.press('Enter');
-  await Promise.all([first.page, page].map((each) => press(each, 'It is the same')));
+  await Promise.all([first.page, page].map((each) => press(each, 'Numbers match')));
   await page.locator('.chat-row').waitFor();
   await first.page.reload();
 }
@@ -80,10 +80,10 @@ await play(async (cast) => {
     const folder = dirname(write('spring/WhatsApp Chat with Bob.txt', start + lines(200, '03/04/2024')));
     copyFileSync(source('client/src/tests/photo.jpg'), join(folder, 'IMG-1.jpg'));
     await bring(alice, folder);
-    await page.getByText('When was this chat?').waitFor();
+    await page.getByText('When did this chat take place?').waitFor();
     await review(page, 'import dates');
     await press(page, /2 March 2024/);
-    await page.getByText(/202 messages.*3 April 2024.*1 file.*1 file is not in the export/).waitFor();
+    await page.getByText(/202 messages.*3 April 2024.*1 file.*1 file is missing from the export/).waitFor();
     await review(page, 'import preview');
     await confirm('Ali');
     await page.getByText('202 messages imported.').waitFor();
@@ -113,7 +113,7 @@ await play(async (cast) => {
     await confirm('Tomas Reyl');
     await alice.choose('(Telegram)');
     await page.locator('.message.own .quote', {hasText: 'Mira Holt'}).waitFor();
-    await page.getByText('can only be read').waitFor();
+    await page.getByText('This imported chat is read-only').waitFor();
     await review(page, 'import alone');
   });
 
@@ -123,7 +123,7 @@ await play(async (cast) => {
     await page.locator('option:checked', {hasText: 'Add to the imported chat'}).waitFor({state: 'attached'});
     await review(page, 'import again');
     await confirm('Tomas Reyl');
-    await page.getByText(/^0 messages imported.*were here already/).waitFor();
+    await page.getByText(/^0 messages imported.*had already been imported/).waitFor();
     await alice.choose('(Telegram)');
   });
 
@@ -136,10 +136,10 @@ await play(async (cast) => {
     await alice.toList();
     await picture(page, 'import-progress');
     await press(page.locator('.importing'), 'Cancel');
-    await page.getByText('The import has stopped').waitFor();
+    await page.getByText('The import was stopped').waitFor();
     await page.locator('.importing').waitFor({state: 'hidden'});
     await alice.settings('Import chats');
-    await page.getByText('not complete').waitFor();
+    await page.getByText('incomplete').waitFor();
     await review(page, 'import settings');
     await press(page, /Remove.*Choir/);
     await press(page, 'Remove');

@@ -49,14 +49,14 @@ await play(async (cast) => {
   await filmCode(phone.page, `${url}/join${invitation.hash}`, camera);
   await press(phone.page, /^Scan/);
   await phone.page.getByText('@c.localhost').waitFor();
-  await phone.page.getByText('Your organisation has chosen it').waitFor();
+  await phone.page.getByText('Your organisation chose this address').waitFor();
   await back(phone.page);
 
   console.log('the phone shows its code');
   await press(phone.page, 'Link this device');
   await phone.page.getByLabel('Address', {exact: true}).fill(desktop.alias);
   await phone.page.getByText('More', {exact: true}).tap();
-  await phone.page.getByLabel('Address of the relay').fill(desktop.relay);
+  await phone.page.getByLabel('Relay URL').fill(desktop.relay);
   await press(phone.page, 'Next');
   await phone.page.locator('.qr-code').screenshot({path: code});
   await review(phone.page, 'link code');
@@ -77,8 +77,8 @@ await play(async (cast) => {
     navigator.mediaDevices.getUserMedia = () => Promise.reject(new DOMException('', 'NotAllowedError'));
   });
   await press(page, 'Scan a QR code');
-  await page.getByText('may not use the camera').waitFor();
-  await press(page, 'Type it instead');
+  await page.getByText('does not have permission to use the camera').waitFor();
+  await press(page, 'Type code instead');
 
   console.log('it scans the code, and turns the camera off');
   await page.evaluate(() => {
@@ -90,16 +90,16 @@ await play(async (cast) => {
   const numbers = await Promise.all([page, phone.page].map((each) => each.locator('.link-number').textContent()));
   assert.equal(numbers[0], numbers[1]);
   assert.equal(await page.evaluate(() => window.stream.active), false);
-  await Promise.all([page, phone.page].map((each) => press(each, 'It is the same')));
+  await Promise.all([page, phone.page].map((each) => press(each, 'Numbers match')));
   await page.locator('.settings-page .names', {hasText: 'localhost'}).waitFor();
   await page.keyboard.press('Escape');
 
   console.log('the phone has the history, and its scanner for invite links refuses another code');
   await phone.page.getByRole('button', {name: 'New chat'}).first().tap();
   await press(phone.page, 'Scan a QR code');
-  await phone.page.getByRole('status').getByText('another kind of code').waitFor();
+  await phone.page.getByRole('status').getByText('not the right kind of QR code').waitFor();
   await review(phone.page, 'scanner');
-  await press(phone.page, 'Type it instead');
+  await press(phone.page, 'Type code instead');
   await back(phone.page);
   for (const person of [desktop, phone]) {
     await person.choose('Bob');

@@ -121,7 +121,7 @@ await play(async (add) => {
     await viewer.getByRole('button', {name: 'Next'}).click();
     await viewer.getByText('2 of 3').waitFor();
     await viewer.getByRole('button', {name: 'Copy'}).click();
-    await page.getByText('The picture was copied.').waitFor();
+    await page.getByText('Picture copied.').waitFor();
     const copied = await page.evaluate(async () => {
       const [item] = await navigator.clipboard.read();
       return (await createImageBitmap(await item.getType('image/png'))).width;

@@ -21,7 +21,7 @@ async function submitAddress(person, alias, url, action) {
   const {page} = person;
   await page.getByLabel('Your new address').fill(alias);
   await page.getByText('More', {exact: true}).click();
-  await page.getByLabel('Address of the relay').fill(url);
+  await page.getByLabel('Relay URL').fill(url);
   await press(person, action);
 }
 
@@ -66,7 +66,7 @@ await play(async (cast) => {
     await alice.dismiss();
     const {link} = (await does('carol', 'whoami', '--link')).at(-1);
     await alice.write(link.replace(/\w+$/, '0'.repeat(64)));
-    await alice.page.getByText('not those of its contact link').waitFor();
+    await alice.page.getByText('do not match its contact link').waitFor();
     await alice.dismiss();
     // In a search field, the first Escape only clears the text.
     if (await alice.page.getByRole('dialog').isVisible()) await alice.dismiss();
@@ -94,7 +94,7 @@ await play(async (cast) => {
     await alice.choose('Garden');
     await bob.choose('Garden');
     await bob.openDetails();
-    await press(bob, 'Who learns what');
+    await press(bob, 'What relays can see');
     await bob.page.getByText('Hub of 1 chat').click();
     await review(bob.page, 'audit');
     await bob.dismiss();
@@ -104,8 +104,8 @@ await play(async (cast) => {
 
     await alice.sees('moved this group to');
     await bob.page.getByText(/go through .?b\.localhost/).waitFor();
-    await bob.page.getByLabel('Members who move need an admin').check();
-    await alice.sees('need an admin to come back');
+    await bob.page.getByLabel('Members who change relay need admin approval').check();
+    await alice.sees('turned on admin approval for members who change relay');
     await review(bob.page, 'hub');
     await bob.uncoverChat();
     // Owners never wait for an admin.
@@ -143,7 +143,7 @@ await play(async (cast) => {
     await way.waitFor();
     await review(dave.page, 'refused');
     await way.click();
-    await dave.page.getByLabel('24 words').fill(dave.words.join(' '));
+    await dave.page.getByLabel('Recovery phrase').fill(dave.words.join(' '));
     await moveTo(dave, bob.relay, 'move refused');
   });
 
@@ -154,7 +154,7 @@ await play(async (cast) => {
     await review(alice.page, 'relay');
     await press(alice, 'My account has moved');
     await submitAddress(alice, 'alice@b.localhost', bob.relay, 'Next');
-    await alice.page.getByText('has not moved there').waitFor();
+    await alice.page.getByText('has not moved to this address').waitFor();
     await review(alice.page, 'follow');
     await ask('stop a.localhost');
     await alice.page.locator('.offline:not([hidden])').waitFor({state: 'attached'});
@@ -169,10 +169,10 @@ await play(async (cast) => {
     });
     await review(alice.page, 'long offline');
     await offer.click();
-    await alice.page.getByText('does not answer').waitFor();
-    await alice.page.getByLabel('24 words').fill(alice.words.join(' '));
+    await alice.page.getByText('is not responding').waitFor();
+    await alice.page.getByLabel('Recovery phrase').fill(alice.words.join(' '));
     await moveTo(alice, bob.relay, 'move');
-    await alice.page.getByText('waits for a member').waitFor();
+    await alice.page.getByText('is waiting for a member').waitFor();
     await review(alice.page, 'moved');
     await press(alice, 'Done');
 
@@ -183,9 +183,9 @@ await play(async (cast) => {
     await alice.sees('There you are');
     assert.ok(await alice.page.locator('.chat-warning').isHidden());
     await bob.choose('Garden');
-    await bob.page.getByRole('button', {name: 'Let in'}).waitFor();
+    await bob.page.getByRole('button', {name: 'Approve'}).waitFor();
     await review(bob.page, 'mover');
-    await press(bob, 'Let in');
+    await press(bob, 'Approve');
     await alice.choose('Garden');
     await alice.say('Back again');
     await bob.sees('Back again');
@@ -216,10 +216,10 @@ await play(async (cast) => {
     await does('nora', 'room', 'create', 'Archive', bob.alias);
     await bob.choose('Archive');
     await ask(`delete ${nora.alias}`);
-    await bob.sees('can take it over');
+    await bob.sees('can take over the group');
     await bob.openDetails();
     await press(bob, 'Take over this group');
-    await bob.page.getByText('You become the only owner').waitFor();
+    await bob.page.getByText('You will become the only owner').waitFor();
     await review(bob.page, 'take over');
     await press(bob, 'Move');
     await bob.uncoverChat();
@@ -230,7 +230,7 @@ await play(async (cast) => {
     const {page} = await carol.start({args: keyOf('laptop')}, 'laptop');
     await page.getByRole('button', {name: 'Recover my account'}).click();
     await page.getByLabel('Address', {exact: true}).fill(carol.alias);
-    await page.getByLabel('24 words').fill(carol.words.join(' '));
+    await page.getByLabel('Recovery phrase').fill(carol.words.join(' '));
     await page.getByLabel('Backup').setInputFiles(backup);
     await page.getByLabel('My relay is gone').check();
     await review(page, 'recover');
@@ -262,14 +262,14 @@ await play(async (cast) => {
       const {page, name} = person;
       await submitAddress(person, `${name}@c.localhost`, url, action);
       await page.getByLabel('phone number').fill(phone);
-      await press(person, 'Send the code');
-      await page.getByText('It arrives at').waitFor();
-      await page.getByLabel('It arrives at').fill(JSON.parse(readFileSync(sms, 'utf8')).code);
+      await press(person, 'Send code');
+      await page.getByText('The code was sent to').waitFor();
+      await page.getByLabel('The code was sent to').fill(JSON.parse(readFileSync(sms, 'utf8')).code);
       await press(person, 'Next');
     };
     await carol.settings('Relay');
     await press(carol, 'Move to another relay');
-    await carol.page.getByLabel('24 words').fill(carol.words.join(' '));
+    await carol.page.getByLabel('Recovery phrase').fill(carol.words.join(' '));
     await prove(carol, 'Move', '+4915112345678');
     await carol.page.getByRole('dialog', {name: 'You have moved'}).waitFor();
     const erin = await cast(new Person('erin', 'c.localhost')).start({args: keyOf('erin')});
@@ -293,11 +293,11 @@ await play(async (cast) => {
     };
     await bob.settings('Relay');
     await press(bob, 'Move to another relay');
-    await bob.page.getByLabel('24 words').fill(bob.words.join(' '));
+    await bob.page.getByLabel('Recovery phrase').fill(bob.words.join(' '));
     await submitAddress(bob, 'bob@d.localhost', url, 'Move');
-    await signIn(bob, {error: 'server_error'}, 'keeps trying');
+    await signIn(bob, {error: 'server_error'}, 'will keep trying');
     await review(bob.page, 'sign-in');
-    await signIn(bob, {name: 'robert'}, 'gives you the address');
+    await signIn(bob, {name: 'robert'}, 'has assigned you the address');
     await review(bob.page, 'sign-in refused');
     await bob.page.locator('.step-back').click();
     await bob.page.getByLabel('Your new address').fill('robert@d.localhost');
@@ -311,7 +311,7 @@ await play(async (cast) => {
     await press(fred, 'Back');
     await press(fred, 'Create an account');
     // The name that the organisation gives replaces the typed one.
-    await signIn(fred, {name: 'frederick'}, 'I have noted them');
+    await signIn(fred, {name: 'frederick'}, 'I have saved it');
   });
   // The browser reports each request of a web app that a relay refuses or does not answer.
   for (const person of [alice, bob, carol]) person.problems = person.problems.filter((it) => !it.includes('127.0.0.1'));

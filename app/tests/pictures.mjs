@@ -94,14 +94,14 @@ await play(async (cast) => {
   await alice.page.getByRole('button', {name: 'Add files or a poll'}).click();
   await alice.page.getByRole('menuitem', {name: 'Poll'}).click();
   await alice.page.getByLabel('Question').fill('What do we plant?');
-  await alice.page.getByLabel('Answer 1').fill('Tomatoes');
-  await alice.page.getByLabel('Answer 2').fill('Beans');
+  await alice.page.getByLabel('Option 1').fill('Tomatoes');
+  await alice.page.getByLabel('Option 2').fill('Beans');
   await shoot('new poll');
   await alice.page.locator('dialog').getByRole('button', {name: 'Send'}).click();
   await bob.page.locator('.answer', {hasText: 'Beans'}).click();
   await alice.page.locator('.answer', {hasText: '1'}).waitFor();
   await alice.page.getByRole('button', {name: 'Details'}).click();
-  await alice.page.getByText('Leave the group').waitFor();
+  await alice.page.getByText('Leave group').waitFor();
   await shoot('group');
   await alice.page.getByRole('button', {name: 'Invite', exact: true}).click();
   await alice.page.getByRole('button', {name: 'New link'}).click();

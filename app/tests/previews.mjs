@@ -101,7 +101,7 @@ await play(async (cast) => {
   const sendPreview = byForm({
     async desktop() {
       await alice.settings('Privacy');
-      await alice.page.getByRole('switch', {name: 'Previews of links'}).check();
+      await alice.page.getByRole('switch', {name: 'Generate link previews'}).check();
       await alice.dismiss();
       await input.fill(question);
       await draft.getByText(TITLE).waitFor();
@@ -131,7 +131,7 @@ await play(async (cast) => {
 
   await desktopStep('a removed preview is not sent', 'the web app makes no previews', async () => {
     await input.fill(`Removed https://${HOST}/removed`);
-    await draft.getByRole('button', {name: 'Remove the preview'}).click();
+    await draft.getByRole('button', {name: 'Remove preview'}).click();
     await input.press('Enter');
     await bob.sees('Removed');
     assert.equal(await cards.count(), 1);

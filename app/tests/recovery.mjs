@@ -17,13 +17,13 @@ await play(async (cast) => {
   const {page} = await alice.start({args: keyOf('laptop')}, 'laptop');
   await page.getByRole('button', {name: 'Recover my account'}).click();
   await page.getByLabel('Address', {exact: true}).fill(alice.alias);
-  await page.getByLabel('24 words').fill(registered.find((line) => line.recovery_code).recovery_code);
+  await page.getByLabel('Recovery phrase').fill(registered.find((line) => line.recovery_code).recovery_code);
   await page.getByLabel('Backup').setInputFiles(backup);
   await review(page, 'recover');
   await page.getByText('More', {exact: true}).click();
-  await page.getByLabel('Address of the relay').fill(alice.relay);
+  await page.getByLabel('Relay URL').fill(alice.relay);
   await page.getByRole('button', {name: 'Recover my account'}).click();
-  await page.getByText('Files that are not in the backup: 1.').waitFor({timeout: 60_000});
+  await page.getByText('Attachments missing from the backup: 1.').waitFor({timeout: 60_000});
   await picture(page, 'recovered without a file');
   await page.getByRole('button', {name: 'Next'}).click();
   await alice.choose('bob@a.localhost');

@@ -309,7 +309,7 @@ export class Person {
     await page.getByLabel('Your new address').fill(this.alias);
     await page.getByLabel('Your name').fill(name);
     await page.getByText('More', {exact: true}).click();
-    await page.getByLabel('Address of the relay').fill(this.relay);
+    await page.getByLabel('Relay URL').fill(this.relay);
     await page.getByRole('button', {name: 'Create an account'}).click();
     await this.protect(() => show('register'));
     await this.noteWords(show);
@@ -321,7 +321,7 @@ export class Person {
     await page.locator('.words li').nth(23).waitFor();
     const words = await page.locator('.words li').allTextContents();
     await show('words');
-    await page.getByRole('button', {name: 'I have noted them'}).click();
+    await page.getByRole('button', {name: 'I have saved it'}).click();
     for (const field of await page.locator('[data-word]').all())
       await field.fill(words[Number(await field.getAttribute('data-word'))]);
     await page.getByRole('button', {name: 'Next'}).click();
@@ -332,7 +332,7 @@ export class Person {
   /** There is no keyring here, so a new vault needs a passphrase. `show` is called before it is submitted. */
   async protect(show = async () => undefined) {
     await this.page.getByLabel('Choose a passphrase').fill(PASSPHRASE);
-    await this.page.getByLabel('The passphrase again').fill(PASSPHRASE);
+    await this.page.getByLabel('Confirm passphrase').fill(PASSPHRASE);
     await show();
     await this.page.getByRole('button', {name: 'Next'}).click();
   }

@@ -71,8 +71,8 @@ await play(async (cast) => {
   await card.waitFor();
   await ask('expire a.localhost');
   await card.click();
-  await bob.sees('The relay does not have this file any more.');
-  await bob.page.getByRole('button', {name: 'Ask for it again'}).press('Enter');
+  await bob.sees('This file is no longer available on the relay.');
+  await bob.page.getByRole('button', {name: 'Request again'}).press('Enter');
   await bob.page.getByRole('status').filter({hasText: 'The file is available again.'}).waitFor({timeout: 70_000});
   // The browser logs each answer that says so.
   bob.problems = bob.problems.filter((problem) => !problem.includes('status of 410'));
@@ -88,8 +88,8 @@ await play(async (cast) => {
   await alice.page.getByRole('button', {name: 'Send'}).click();
   await alice.page
     .getByRole('status')
-    .filter({hasText: 'may tell where it was made'})
-    .getByRole('button', {name: 'Send unchanged'})
+    .filter({hasText: 'may contain location data'})
+    .getByRole('button', {name: 'Send original'})
     .click();
   await bob.page.locator('.file-card', {hasText: 'ride.avi'}).waitFor();
 
@@ -121,7 +121,7 @@ await play(async (cast) => {
   await bob.openDetails();
   await bob.page.getByRole('button', {name: 'Report', exact: true}).click();
   await bob.page.getByLabel('Reason').fill('sells fake roses');
-  await bob.page.getByRole('button', {name: 'Send the report'}).click();
+  await bob.page.getByRole('button', {name: 'Send report'}).click();
   await bob.page.getByText('The report was sent').waitFor();
   await bob.page.locator('.panel').getByRole('button', {name: 'Close'}).click();
 
@@ -144,11 +144,11 @@ await play(async (cast) => {
   await alice.openDetails();
   const [chooser] = await Promise.all([
     alice.page.waitForEvent('filechooser'),
-    alice.page.getByRole('button', {name: 'Add a picture'}).click(),
+    alice.page.getByRole('button', {name: 'Add picture'}).click(),
   ]);
   await chooser.setFiles(await noise(alice.page, 700));
   // A debug build takes long to encode it.
-  await alice.page.getByRole('button', {name: 'Show the picture'}).click({timeout: 120_000});
+  await alice.page.getByRole('button', {name: 'View picture'}).click({timeout: 120_000});
   // The small version has at most 640 pixels.
   await alice.page.waitForFunction(() => document.querySelector('.viewer img')?.naturalWidth > 640);
   await alice.dismiss();
@@ -164,21 +164,21 @@ await play(async (cast) => {
   await laptop.page.getByRole('button', {name: /^Link this/}).click();
   await laptop.page.getByLabel('Address', {exact: true}).fill(alice.alias);
   await laptop.page.getByText('More', {exact: true}).click();
-  await laptop.page.getByLabel('Address of the relay').fill(alice.relay);
+  await laptop.page.getByLabel('Relay URL').fill(alice.relay);
   await laptop.page.getByRole('button', {name: 'Next'}).click();
   await laptop.protect();
   const code = await laptop.page.locator('.link-code').textContent();
   await review(laptop.page, 'link code');
   await alice.settings('Devices');
   await alice.page.getByRole('button', {name: 'Link a device'}).click();
-  await alice.page.getByLabel('Code that it shows').fill(code);
+  await alice.page.getByLabel('Code shown on the other device').fill(code);
   await alice.page.getByRole('button', {name: 'Next'}).click();
   const number = await laptop.page.locator('.link-number').textContent();
   await alice.page.locator('.link-number', {hasText: number}).waitFor();
   await review(laptop.page, 'link number');
   await review(alice.page, 'link confirmation');
-  await laptop.page.getByRole('button', {name: 'It is the same'}).click();
-  await alice.page.getByRole('button', {name: 'It is the same'}).click();
+  await laptop.page.getByRole('button', {name: 'Numbers match'}).click();
+  await alice.page.getByRole('button', {name: 'Numbers match'}).click();
   await laptop.choose(bob.alias);
   await laptop.sees('Hello Alice');
   await alice.dismiss();

@@ -74,7 +74,7 @@ async function formatting(alice, bob) {
     const styled = await sent.locator('strong, em, s, code, blockquote').allTextContents();
     assert.deepEqual(styled, ['bold', 'italic', 'gone', 'code', 'quoted']);
     await sent.getByText('2*3*4 snake_case_name').waitFor();
-    await sent.getByRole('button', {name: 'Copy the code'}).click();
+    await sent.getByRole('button', {name: 'Copy code'}).click();
     await page.locator('.toast', {hasText: 'Copied'}).waitFor();
     assert.equal(await clipboard(page), CODE);
   });
@@ -97,7 +97,7 @@ async function formatting(alice, bob) {
     assert.match(selected, byForm({desktop: /all along/, phone: /^$/}));
     assert.doesNotMatch(selected + (await sent.ariaSnapshot()), /gardener/);
     await review(page, 'formatting');
-    await sent.getByRole('button', {name: 'Show the hidden text'}).press('Enter');
+    await sent.getByRole('button', {name: 'Reveal spoiler'}).press('Enter');
     await alice.react(sent, '👍');
     await sent.locator('.reaction').waitFor();
     assert.ok(await sent.getByText('the gardener').isVisible());
@@ -114,7 +114,7 @@ async function formatting(alice, bob) {
     const sent = await send(alice, Array.from({length: 60}, (_, index) => `verse ${index + 1}`).join('\n'));
     assert.match(await sent.locator('.text').textContent(), /verse 15…$/);
     const before = await placeOf(sent);
-    await sent.getByRole('button', {name: 'Show everything'}).click();
+    await sent.getByRole('button', {name: 'Read more'}).click();
     assert.match(await sent.locator('.text').textContent(), /verse 60$/);
     await page.locator('.down').waitFor();
     const {y} = await placeOf(sent);
@@ -129,7 +129,7 @@ async function formatting(alice, bob) {
     const nested = await send(alice, HOSTILE.nested);
     assert.ok((await nested.locator('*').count()) < 100);
     const asterisks = await send(alice, HOSTILE.asterisks);
-    await asterisks.getByRole('button', {name: 'Show everything'}).click();
+    await asterisks.getByRole('button', {name: 'Read more'}).click();
     assert.equal(await asterisks.locator('.text').textContent(), HOSTILE.asterisks);
     const hebrew = await send(alice, HOSTILE.hebrew);
     const directions = ['.paragraph', 'code', 'pre'].map((part) => styleOf(hebrew.locator(part), 'direction'));
@@ -173,7 +173,7 @@ async function group(alice, bob, carol) {
   await step('a click on the own vote takes it back', async () => {
     await does('bob', 'poll', 'Garden', 'What do we plant?', 'Tomatoes', 'Beans');
     await page.getByRole('button', {name: 'Beans'}).click();
-    await page.getByText('Who has voted').click();
+    await page.getByText('View votes').click();
     await page.locator('.voters').getByText('Beans: You').waitFor();
     await page.getByRole('button', {name: 'Beans 1 vote', pressed: true}).click();
     await page.getByRole('button', {name: 'Beans 0 votes', pressed: false}).waitFor();
@@ -183,7 +183,7 @@ async function group(alice, bob, carol) {
     const bar = page.locator('.pinned-bar');
     await does('alice', 'pin', await numberOf('alice', 'Garden', 'Who waters'));
     await bar.getByText('Who waters').waitFor();
-    await alice.act('has the key', 'Pin for everybody');
+    await alice.act('has the key', 'Pin for everyone');
     await bar.filter({hasText: /1 of 2.*@Carol Weiß/}).click();
     await page.locator('.found', {hasText: 'has the key'}).waitFor();
     await bar.filter({hasText: /2 of 2.*Who waters/}).waitFor();
@@ -230,7 +230,7 @@ async function group(alice, bob, carol) {
     await page.keyboard.press('Escape');
     await thread.waitFor({state: 'detached'});
     await alice.seesInList(page.locator('.chat-row', {hasText: 'Draft: I bring the hose'}), 'Garden');
-    await alice.act('has the key', 'Show the thread');
+    await alice.act('has the key', 'View thread');
     await thread.getByText('has the key').waitFor();
     assert.equal(await fieldOf(page).inputValue(), '');
     await alice.submit(thread.getByRole('textbox'));
@@ -248,7 +248,7 @@ async function group(alice, bob, carol) {
     await page.keyboard.type('x');
     assert.equal(await thread.getByRole('textbox').inputValue(), 'x');
     await page.keyboard.press('Backspace');
-    await thread.getByRole('button', {name: 'Back to the chat'}).click();
+    await thread.getByRole('button', {name: 'Back to chat'}).click();
     await thread.waitFor({state: 'detached'});
     await page.setViewportSize(size);
   });
@@ -272,7 +272,7 @@ async function group(alice, bob, carol) {
     await alice.sees('Buy fake roses');
     await alice.act('Buy fake roses', 'Delete');
     await page.getByRole('dialog').getByText('As an admin').waitFor();
-    await page.getByLabel('For everybody').check();
+    await page.getByLabel('Delete for everyone').check();
     await confirm(page, 'Delete');
     await page.locator('main .message:not(.own)', {hasText: 'Deleted by an admin'}).waitFor();
   });
@@ -360,7 +360,7 @@ async function places(alice, carol) {
     await sendLines('carol', alice.alias, lines);
     await alice.seesInList(page.locator('.chat-row', {hasText: 'Seed 70.'}));
     await alice.choose(carol.alias);
-    await page.getByRole('button', {name: /^To the newest message, [456]\d unread messages$/}).click();
+    await page.getByRole('button', {name: /^Jump to latest message, [456]\d unread messages$/}).click();
     await alice.hasRead();
     const seed = messageOf(page, 'Seed 3.');
     await seed.evaluate((entry) => entry.scrollIntoView());
@@ -378,7 +378,7 @@ async function places(alice, carol) {
     await does('bob', 'send', 'News', 'Office closed on Friday');
     await alice.choose('News');
     await alice.sees('Office closed');
-    await page.getByText('Only admins write here.').waitFor();
+    await page.getByText('Only admins can send messages.').waitFor();
     assert.ok(await fieldOf(page).isHidden());
     await alice.openMenu(messageOf(page, 'Office closed'));
     await page.getByRole('menuitem', {name: 'Forward'}).waitFor();
@@ -392,7 +392,7 @@ async function places(alice, carol) {
     await does('alice', 'send', dave.alias, 'Hello Dave');
     await page.reload();
     await alice.choose(dave.alias);
-    const note = page.getByText('sees this after accepting you.');
+    const note = page.getByText('will see your messages after accepting your message request.');
     await note.waitFor();
     await does('dave', 'accept', alice.alias);
     await does('dave', 'send', alice.alias, 'Hello Alice');

@@ -320,11 +320,7 @@ await play(async (add) => {
 
   await step('the attach button offers camera, gallery and file', async () => {
     await toChat();
-    const offers = {
-      'Take a photo': ['image/*', 'environment'],
-      'Gallery': ['image/*,video/*', null],
-      'File': ['', null],
-    };
+    const offers = {'Take photo': ['image/*', 'environment'], 'Gallery': ['image/*,video/*', null], 'File': ['', null]};
     let chooser;
     for (const [name, expected] of Object.entries(offers)) {
       await tap(button('Add files or a poll'));
@@ -370,7 +366,7 @@ await play(async (add) => {
     await tap(row('Garden'));
     await tap(page.getByRole('button', {name: /Beans/}).last());
     await longPress(bubble('seeds').getByRole('link'));
-    await tap(item('Pin for everybody'));
+    await tap(item('Pin for everyone'));
     await page.locator('.pinned-bar').waitFor();
     await review(page, 'group');
     await field.fill('@');
@@ -392,7 +388,7 @@ await play(async (add) => {
     await review(page, 'details of a group');
     await back(page);
     await longPress(bubble('seeds'));
-    await tap(page.getByRole('menuitem', {name: /Write to .Alice/}));
+    await tap(page.getByRole('menuitem', {name: /Message .Alice/}));
     await question.waitFor();
     assert.equal(await back(page), 0);
     await tap(button('All'));

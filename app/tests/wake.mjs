@@ -171,7 +171,7 @@ await play(async (cast) => {
 
   console.log('each of two accounts is woken by its relay, and a tap shows that account');
   await alice.settings('Accounts');
-  await page.getByRole('button', {name: 'Add an account'}).tap();
+  await page.getByRole('button', {name: 'Add account'}).tap();
   const ally = Object.assign(new Phone('ally', 'b.localhost'), {page});
   await ally.register();
   await until(endpoint);
@@ -206,7 +206,7 @@ await play(async (cast) => {
   await page.getByRole('tab', {name: 'Notifications'}).tap();
   await page.getByText('Notifications are on').waitFor();
   await review(page, 'wake settings');
-  await page.getByRole('combobox').selectOption({label: 'None'});
+  await page.getByRole('combobox').selectOption({label: 'Off'});
   await page.getByText('Notifications are off').waitFor();
   assert.equal(await endpoint(), null);
   await until(() => page.evaluate(async () => (await navigator.serviceWorker.getRegistrations()).length === 1));

@@ -189,8 +189,8 @@ test('a whole address comes before similar ones, unless it is the beginning of o
 
 test('an address is ruled out only by an answer, not by an outage', async () => {
   const problem = (code) => addressProblem(() => Promise.reject(new CallError(code)), BOB);
-  assert.match(await addressProblem(async () => ({exists: false}), BOB), /nobody with this address/);
-  assert.match(await problem('unknown-relay'), /nobody with this address/);
+  assert.match(await addressProblem(async () => ({exists: false}), BOB), /No account has this address/);
+  assert.match(await problem('unknown-relay'), /No account has this address/);
   assert.equal(await problem('relay-unreachable'), '');
 });
 

@@ -57,7 +57,7 @@ test('people who reacted have their names, else their addresses, and never their
   ];
   assert.deepEqual(tally(reacted, people, 'alice'), {
     count: 4,
-    names: 'You, Bob, carol@c.example, Somebody',
+    names: 'You, Bob, carol@c.example, Someone',
     isOwn: true,
   });
 });

@@ -45,7 +45,7 @@ test('a number selects the plural, and a name is isolated', () => {
     [1, 1200].map((n) => t('group.members', {n})),
     ['1 member', '1,200 members'],
   );
-  assert.equal(t('write.to', {name: 'Bob'}), 'Write to \u2068Bob\u2069');
+  assert.equal(t('write.to', {name: 'Bob'}), 'Message \u2068Bob\u2069');
 });
 
 test('durations and sizes are short', () => {
@@ -82,16 +82,16 @@ test('an event names its people, and the user as "you"', () => {
   assert.equal(text({news: 'left', accounts: ['alice']}), 'You left');
   assert.equal(text({news: 'role', by: 'alice', account: 'bob', role: 'admin'}), 'BOB is now an admin');
   assert.equal(text({news: 'role', by: 'bob', account: 'alice', role: 'admin'}), 'You are now an admin');
-  assert.equal(text({news: 'removed', by: 'cb5ebda3', accounts: ['06972433']}), 'Somebody removed Unknown person');
+  assert.equal(text({news: 'removed', by: 'cb5ebda3', accounts: ['06972433']}), 'Someone removed Unknown person');
   assert.equal(text({news: 'removed', by: null, accounts: ['06972433']}), 'No longer in the group: Unknown person');
   assert.equal(
     text({news: 'timer', by: 'bob', seconds: 86_400}),
-    'BOB set messages to disappear 1 day after they were read',
+    'BOB set messages to disappear 1 day after they are read',
   );
   assert.equal(text({news: 'timer', by: 'alice', seconds: null}), 'You turned off disappearing messages');
   assert.equal(text({news: 'returned', account: 'alice', here: true}), en['event.returned.here']);
   assert.equal(text({news: 'deleted', account: 'bob'}), 'The account of BOB was deleted');
-  assert.equal(text({news: 'pinned', by: null, pinned: false}), 'Somebody unpinned a message');
+  assert.equal(text({news: 'pinned', by: null, pinned: false}), 'Someone unpinned a message');
   assert.equal(text({news: 'of a later version'}), 'in English');
 });
 

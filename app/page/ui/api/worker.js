@@ -1,4 +1,4 @@
-/** The way to the program of the web app: the worker `app/web/static/worker.js`, which is started again when it dies. */
+/** The connection to the web app's worker, `app/web/static/worker.js`, which is restarted when it dies. */
 
 /** @import {Listener, Program, Upload} from './connection.js' */
 

@@ -130,7 +130,7 @@ function timerSetting(chat, seconds, mayChange) {
     const after = chosen === '0' ? 'off' : `${chosen}s`;
     // A single key changes a closed list.
     const question = {
-      title: `${t('timer')} ${select.selectedOptions[0].text}?`,
+      title: t('timer.question', {time: select.selectedOptions[0].text}),
       text: t('timer.about'),
       action: t('timer.start'),
       isFinal: true,
