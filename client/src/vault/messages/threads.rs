@@ -36,5 +36,7 @@ pub(crate) fn of(db: &Connection, local: u64) -> Result<Vec<Message>, VaultError
 /// Returns all steps of SQLite's plan for a thread.
 #[cfg(test)]
 pub(crate) fn plan(db: &Connection) -> Result<Vec<String>, VaultError> {
-    db.all(&format!("EXPLAIN QUERY PLAN {SELECT}{THREAD}"), &[], |row| Ok(row.get("detail")?))
+    db.all(&format!("EXPLAIN QUERY PLAN {SELECT}{THREAD}"), params![0, MAX_THREAD], |row| {
+        Ok(row.get("detail")?)
+    })
 }
