@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::path::Path;
 use std::sync::LazyLock;
 
-use figment::providers::{Format, Serialized, Toml};
+use figment::providers::Serialized;
 use figment::value::{Dict, Map, Value as FigmentValue};
 use figment::{Figment, Metadata, Profile, Provider};
 use posthouse_spec::Domain;
@@ -91,7 +91,7 @@ pub fn load(
                 folder = anchor(path, &mut table, &mut notes);
                 let has = |key: &&String| find(&table, key).is_some();
                 origins.extend(KEYS.keys().filter(has).map(|key| (key.clone(), Origin::File)));
-                figment = figment.merge(Toml::string(&table.to_string()));
+                figment = figment.merge(File(&table));
                 figment = figment.clone().merge(Pairs("relay.toml", unquoted(&figment)));
             }
             Ok(Err(problem)) => problems.push(problem),
@@ -133,6 +133,19 @@ fn find<'a>(table: &'a toml::Table, key: &str) -> Option<&'a toml::Value> {
     match key.split_once('.') {
         Some((section, key)) => find(table.get(section)?.as_table()?, key),
         None => table.get(key),
+    }
+}
+
+/// The parsed configuration file.
+struct File<'a>(&'a toml::Table);
+
+impl Provider for File<'_> {
+    fn metadata(&self) -> Metadata {
+        Metadata::named("relay.toml")
+    }
+
+    fn data(&self) -> Result<Map<Profile, Dict>, figment::Error> {
+        Serialized::defaults(self.0).data()
     }
 }
 
@@ -466,13 +479,10 @@ mod tests {
         std::fs::write(&file, "[limits]\nretention_days = \"a week\"\n").unwrap();
         let problems = load(Some(&file), [], vec![]).unwrap_err();
         assert!(problems.to_string().contains("limits.retention_days"), "{problems}");
-        assert!(problems.to_string().contains("(TOML source string)"), "{problems}");
+        assert!(problems.to_string().contains("(relay.toml)"), "{problems}");
         std::fs::write(&file, "[peers]\ndomains = [1]\n").unwrap();
         let problems = load(Some(&file), [], vec![]).unwrap_err().to_string();
-        assert!(
-            problems.contains("peers.domains.0") && problems.contains("(TOML source string)"),
-            "{problems}"
-        );
+        assert!(problems.contains("peers.domains.0") && problems.contains("(relay.toml)"), "{problems}");
     }
 
     #[test]
