@@ -62,6 +62,7 @@ pub fn signal(name: &str, pid: u32) -> Result<()> {
     let signal = match name {
         "CONT" => Signal::CONT,
         "HUP" => Signal::HUP,
+        "INT" => Signal::INT,
         "KILL" => Signal::KILL,
         "QUIT" => Signal::QUIT,
         "STOP" => Signal::STOP,

@@ -122,6 +122,17 @@ impl RpcProcess {
         within(&format!("waiting for the event `{name}`"), wait).await?
     }
 
+    /// Returns the next event of any type, however long that takes.
+    ///
+    /// # Errors
+    /// The process ends.
+    pub async fn next_event(&mut self) -> Result<Value> {
+        match self.events.pop_front() {
+            Some(event) => Ok(event),
+            None => Ok(self.read().await?["params"].take()),
+        }
+    }
+
     /// Returns the events that arrived during calls, and were not returned yet.
     pub fn take_events(&mut self) -> impl Iterator<Item = Value> {
         self.events.drain(..)

@@ -6,6 +6,7 @@ use std::process::Command;
 
 pub(crate) const RELAY: &str = "posthouse-relay";
 pub(crate) const CLIENT: &str = "posthouse";
+pub(crate) const DESKTOP: &str = "posthouse-desktop";
 
 pub(crate) fn workspace() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).ancestors().nth(2).unwrap_or(Path::new(".")).to_owned()

@@ -1,10 +1,11 @@
 //! The build of the demo.
 
+use std::ffi::OsString;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::{fs, io, thread};
 
-use crate::cargo::{build_as_for_tests, build_folder, program, workspace};
+use crate::cargo::{DESKTOP, build_as_for_tests, build_folder, program, workspace};
 use crate::programs::PROGRAMS;
 
 const DEMO: &str = "posthouse-demo";
@@ -40,18 +41,22 @@ impl Demo {
         is_first.then(|| FIRST_BUILD_MINUTES.div_ceil(cores).max(LONGEST_CHAIN_MINUTES))
     }
 
-    /// Builds the demo and both programs, and returns the command that runs it.
+    /// Builds the demo and the programs that it needs with these arguments, and returns the command that runs it.
     ///
     /// # Errors
     /// The build fails.
-    pub fn build(self) -> io::Result<Command> {
+    pub fn build(self, args: &[OsString]) -> io::Result<Command> {
         if !has_own_openssl(&self.folder) && system_has_openssl() {
             use_system_openssl()?;
         }
         // Without default features the relay lacks only jemalloc, which takes a minute to build.
-        build_as_for_tests(&self.folder, &["--bin", DEMO, "--no-default-features"])?;
+        let mut options = vec!["--bin", DEMO, "--no-default-features"];
+        if args.iter().any(|arg| arg == "--desktop") {
+            options.extend(["--bin", DESKTOP]);
+        }
+        build_as_for_tests(&self.folder, &options)?;
         let mut demo = Command::new(program(&self.folder, DEMO));
-        demo.env(PROGRAMS, std::env::var_os(PROGRAMS).unwrap_or_else(|| self.folder.into()));
+        demo.args(args).env(PROGRAMS, std::env::var_os(PROGRAMS).unwrap_or_else(|| self.folder.into()));
         Ok(demo)
     }
 }

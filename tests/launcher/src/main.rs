@@ -6,6 +6,9 @@ use std::process::{Command, ExitCode};
 
 use posthouse_launcher::Demo;
 
+/// How much longer than usual the build takes on a slow machine that is shared with other work.
+const SLOW_MACHINE_FACTOR: usize = 3;
+
 fn main() -> ExitCode {
     match build_and_run() {
         Ok(code) => code,
@@ -24,14 +27,12 @@ fn build_and_run() -> io::Result<ExitCode> {
     }
     let demo = Demo::locate()?;
     if let Some(minutes) = demo.minutes_of_first_build() {
+        let longest = minutes * SLOW_MACHINE_FACTOR;
         eprintln!(
-            "Building the relay and the client. The first time, this takes about {minutes} minutes on this machine."
-        );
-        eprintln!(
-            "Then three relays start on this machine, and three people chat over them, step by step.\n"
+            "Building Posthouse. With this number of cores, the first build takes about {minutes} minutes, or up to {longest} on a slow or busy machine.\n"
         );
     }
-    run(demo.build()?.args(std::env::args_os().skip(1)))
+    run(&mut demo.build(&std::env::args_os().skip(1).collect::<Vec<_>>())?)
 }
 
 /// Replaces this process, so that Ctrl-C reaches the demo alone.

@@ -4,7 +4,7 @@ use std::io;
 use std::path::{Path, PathBuf};
 use std::sync::OnceLock;
 
-use crate::cargo::{self, CLIENT, RELAY, build_as_for_tests, build_folder, program};
+use crate::cargo::{self, CLIENT, DESKTOP, RELAY, build_as_for_tests, build_folder, program};
 
 /// Environment variable with a folder that contains both programs, for example those of another version. They are used
 /// without any check.
@@ -47,6 +47,16 @@ impl Programs {
     /// The build fails.
     pub fn build_client() -> io::Result<PathBuf> {
         Ok(Self::build_alone(CLIENT)?.client)
+    }
+
+    /// Returns the desktop app, and builds it if necessary.
+    ///
+    /// # Errors
+    /// The build fails.
+    pub fn build_desktop() -> io::Result<PathBuf> {
+        let folder = build_folder()?;
+        build_as_for_tests(&folder, &["--quiet", "--bin", DESKTOP])?;
+        Ok(program(&folder, DESKTOP))
     }
 
     /// Returns the root folder of the workspace.

@@ -14,6 +14,7 @@ mod chat;
 mod cluster;
 mod connection;
 mod conversations;
+mod demo;
 mod direct_chats;
 mod doctor;
 mod erasure;

@@ -7,6 +7,8 @@ use clap::Parser;
 use posthouse_tests::{CliUser, Network, tail};
 
 use crate::chapters::Demo;
+use crate::desktop;
+use crate::interruption::unless_interrupted;
 use crate::output::Output;
 
 /// Plays a conversation over real relays with the real client, and checks every step.
@@ -16,6 +18,12 @@ struct Cli {
     /// Keep the relays running afterwards, and print commands for two terminals, until Ctrl-C.
     #[arg(long)]
     keep: bool,
+    /// Open the desktop app instead, signed in, with a group across two relays and a bot that replies.
+    #[arg(long, conflicts_with = "keep")]
+    desktop: bool,
+    /// With --desktop: open no window, and print an address for a browser on this machine.
+    #[arg(long, requires = "desktop")]
+    no_window: bool,
 }
 
 #[tokio::main]
@@ -32,25 +40,13 @@ pub(crate) async fn main() -> ExitCode {
 }
 
 async fn play(cli: &Cli, output: &mut Output) -> Result<()> {
-    output.title("Posthouse: the first letter");
     let mut network = Network::new()?;
-    let played = tokio::select! {
-        played = Box::pin(Demo::play(&mut network, output)) => played,
-        interrupted = tokio::signal::ctrl_c() => {
-            interrupted?;
-            Err(anyhow::anyhow!("stopped by Ctrl-C before the end"))
-        }
+    let played = if cli.desktop {
+        Box::pin(desktop::play(&mut network, cli.no_window, output)).await
+    } else {
+        Box::pin(play_chapters(&mut network, cli.keep, output)).await
     };
-    let demo = match played {
-        Ok(demo) => demo,
-        Err(error) => {
-            show_logs(&network, output);
-            return Err(error);
-        }
-    };
-    if cli.keep {
-        keep(&network, &demo, output).await?;
-    }
+    played.inspect_err(|_| show_logs(&network, output))?;
     for relay in network.relays() {
         relay.terminate().await?;
     }
@@ -59,6 +55,12 @@ async fn play(cli: &Cli, output: &mut Output) -> Result<()> {
     anyhow::ensure!(!folder.exists(), "{} is still there", folder.display());
     output.say("All relays have stopped, and the temporary folder is gone.");
     Ok(())
+}
+
+async fn play_chapters(network: &mut Network, keeps: bool, output: &mut Output) -> Result<()> {
+    output.title("Posthouse: the first letter");
+    let demo = unless_interrupted(Box::pin(Demo::play(network, output))).await?;
+    if keeps { keep(network, &demo, output).await } else { Ok(()) }
 }
 
 async fn keep(network: &Network, demo: &Demo, output: &mut Output) -> Result<()> {
@@ -77,24 +79,12 @@ async fn keep(network: &Network, demo: &Demo, output: &mut Output) -> Result<()>
             output.line(&line);
         }
     }
-    // `cargo run -p posthouse-desktop` would choose other features, and build most dependencies again.
-    output.say("For a window, first build the desktop client:");
-    output.line("    cargo build --workspace --test launch --bin posthouse-desktop");
-    let desktop = std::env::current_exe()?.with_file_name("posthouse-desktop");
-    let desktop = desktop.display();
-    let (variable, value) = demo.alice.unlocking();
-    output.say(&format!("In a window, {}:", demo.alice.alias()));
-    let home = demo.alice.home().display();
-    output.line(&format!("    POSTHOUSE_HOME=\"{home}\" {variable}=\"{value}\" \"{desktop}\""));
     if let Some(relay) = network.relays().find(|relay| relay.is_running()) {
-        output.say(&format!("In a window, as a new person such as dora@{}:", relay.domain()));
-        let home = network.folder().join("dora");
-        let (home, url) = (home.display(), relay.http_url());
-        output.line(&format!("    POSTHOUSE_HOME=\"{home}\" \"{desktop}\" --relay {url}"));
-        output.say("As on a phone: this makes the web app, and prints its address. It needs clang:");
+        let url = relay.http_url();
+        output.say("To try the web app, build and serve it with this command, which needs clang:");
         output.line("    rustup target add wasm32-unknown-unknown && cargo web serve");
         output.say(&format!(
-            "There, create erin@{}, with {url} as the address of the relay under \"More\".",
+            "In the web app, create erin@{}, and enter {url} as the relay's URL.",
             relay.domain()
         ));
     }
