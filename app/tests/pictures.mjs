@@ -1,6 +1,6 @@
 /**
  * Takes a picture of each screen, for a person to look at:
- * `PICTURES=folder cargo test -p posthouse-desktop --test browser pictures`.
+ * `PICTURES=folder cargo test --workspace --test browser pictures -- --ignored`.
  */
 
 import {mkdirSync} from 'node:fs';

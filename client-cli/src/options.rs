@@ -14,7 +14,7 @@ use crate::system::is_typed;
 
 /// Options of every command.
 #[derive(Debug, Clone, Args)]
-#[command(next_help_heading = "Everywhere")]
+#[command(next_help_heading = "Global options")]
 pub(crate) struct GlobalOptions {
     // clap would take a value from the environment for a typed one, so `complete` reads the variables.
     /// The profile: one account on this machine [env: POSTHOUSE_PROFILE] [default: default].

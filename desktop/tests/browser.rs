@@ -226,11 +226,9 @@ async fn an_administrator_uses_the_page_of_the_relay() -> Result<()> {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+#[ignore = "takes screenshots for a person to look at"]
 async fn pictures_of_each_screen() -> Result<()> {
-    // They are for people who look at them.
-    if std::env::var_os("PICTURES").is_none() {
-        return Ok(());
-    }
+    std::env::var_os("PICTURES").context("PICTURES must name a folder for the screenshots")?;
     run("pictures.mjs").await
 }
 

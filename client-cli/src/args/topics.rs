@@ -128,6 +128,6 @@ mod tests {
         for name in TOPICS.iter().flat_map(|topic| topic.commands) {
             assert!(program.find_subcommand(name).is_some(), "there is no command `{name}`");
         }
-        assert!(help.contains("\nEverywhere:\n") && !help.contains("Commands:"), "{help}");
+        assert!(help.contains("\nGlobal options:\n") && !help.contains("Commands:"), "{help}");
     }
 }

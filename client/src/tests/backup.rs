@@ -285,11 +285,9 @@ async fn every_table_is_either_backed_up_or_excluded() {
 }
 
 #[tokio::test]
+#[ignore = "replaces the backup in `client-cli/tests`, which is needed only for a new backup format"]
 async fn blessed() {
-    // Writes the fixtures for the tests of the command-line program, only on request.
-    if std::env::var_os("POSTHOUSE_BLESS").is_none() {
-        return;
-    }
+    assert!(std::env::var_os("POSTHOUSE_BLESS").is_some(), "set POSTHOUSE_BLESS=1 to replace the backup");
     let kept = Kept::with(&["a first letter", "xx one", "xx two", "zz"]).await;
     kept.bob.client.create_backup(&kept.file).await.expect("written");
     let folder = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("../client-cli/tests");

@@ -3,6 +3,7 @@
 
 mod accounts;
 mod first_run;
+mod package;
 mod session_bus;
 
 use std::collections::BTreeSet;

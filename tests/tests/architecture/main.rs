@@ -98,6 +98,45 @@ fn the_sdk_has_no_closed_types_but_the_released_ones() {
     hold(violations.collect());
 }
 
+/// Returns the names of the folders or of the files in a folder, without hidden ones and build output.
+fn entries(folder: &str, are_folders: bool) -> Vec<String> {
+    let all = std::fs::read_dir(root().join(folder)).unwrap().map(Result::unwrap);
+    let mut names: Vec<_> = all
+        .filter(|entry| entry.path().is_dir() == are_folders)
+        .map(|entry| entry.file_name().into_string().unwrap())
+        .filter(|name| !name.starts_with('.') && name != "target")
+        .collect();
+    names.sort();
+    names
+}
+
+#[test]
+fn the_top_level_has_only_the_main_parts() {
+    assert_eq!(entries(".", true), table::TOP_LEVEL, "nest a new part in one of the existing folders");
+}
+
+#[test]
+fn room_logic_is_in_folders_by_topic() {
+    let shared = ["client_tx.rs", "closed.rs", "mod.rs", "room_events.rs"];
+    assert_eq!(entries("client/src/rooms", false), shared, "put a new module into the folder of its topic");
+}
+
+#[test]
+fn the_tables_of_the_vault_are_synchronous() {
+    let may_wait = ["vault/mod.rs", "vault/db/", "messages/search_forms.rs", "messages/imported.rs"];
+    let tree = Tree::read(&root(), "client");
+    let violations = tree.files.values().filter(|file| {
+        file.path.contains("/vault/")
+            && file.code.contains("async fn")
+            && !may_wait.iter().any(|path| file.path.contains(path))
+    });
+    hold(
+        violations
+            .map(|file| format!("{}: statements run in place, so no `async` is needed", file.path))
+            .collect(),
+    );
+}
+
 #[test]
 fn every_module_of_the_table_exists() {
     for row in MODULES {

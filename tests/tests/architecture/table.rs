@@ -203,6 +203,21 @@ pub(crate) const CRATES: &[Crate] = &[
     },
 ];
 
+/// The folders at the top of the repository.
+pub(crate) const TOP_LEVEL: &[&str] = &[
+    "app",
+    "client",
+    "client-cli",
+    "crypto",
+    "desktop",
+    "docs",
+    "federation",
+    "packaging",
+    "relay",
+    "spec",
+    "tests",
+];
+
 /// Crates that read keys or draw on a terminal. Only `client-cli` may have them among its dependencies.
 pub(crate) const TERMINAL: &[&str] =
     &["ratatui", "ratatui-core", "crossterm", "rpassword", "textwrap", "posthouse"];

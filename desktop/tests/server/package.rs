@@ -1,5 +1,4 @@
 //! The Debian package, on a new Debian system.
-#![cfg(target_os = "linux")]
 
 use std::path::Path;
 use std::process::Command;

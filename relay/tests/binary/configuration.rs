@@ -1,7 +1,5 @@
 //! The commands `posthouse-relay check`, `init` and `serve`, and their messages, tested with the
 //! real program.
-#![cfg(target_os = "linux")]
-#![expect(clippy::unwrap_used, reason = "tests fail by panicking")]
 
 use std::io::{BufRead as _, BufReader};
 use std::net::TcpListener;

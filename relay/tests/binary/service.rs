@@ -1,7 +1,5 @@
 //! The relay under a service manager: started from any folder, with a log that cannot be written,
 //! and on a full disk.
-#![cfg(target_os = "linux")]
-#![expect(clippy::unwrap_used, reason = "tests fail by panicking")]
 
 use std::fs::File;
 use std::io::{BufRead as _, BufReader, Read as _, Write as _};

@@ -1,6 +1,6 @@
 //! History and backups from the command line, on a vault that comes back from a backup that an earlier build wrote. So this
 //! holds the backup's format too: `bob.backup` is never written anew for a change of the program, only for a new format
-//! (`POSTHOUSE_BLESS=1 cargo test -p posthouse-client --lib tests::backup::blessed`).
+//! (`POSTHOUSE_BLESS=1 cargo test -p posthouse-client --lib blessed -- --ignored`).
 
 use std::io::Write as _;
 use std::path::{Path, PathBuf};

@@ -1,6 +1,4 @@
 //! The control socket: its location, and how commands find a running relay.
-#![cfg(target_os = "linux")]
-#![expect(clippy::unwrap_used, reason = "tests fail by panicking")]
 
 use std::path::Path;
 use std::sync::Arc;

@@ -1,0 +1,4 @@
+//! Tests that run the `posthouse` program.
+
+mod history;
+mod rpc_schema;
