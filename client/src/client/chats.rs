@@ -102,14 +102,14 @@ impl Client {
         let mut rooms = Vec::new();
         for (index, row) in rows.into_iter().enumerate() {
             let last = row.listed.last.and_then(|local| last.remove(&local));
-            rooms.push(self.chat_room(db, row, last, index >= real).await?);
+            rooms.push(self.chat_room(db, row, last, index >= real)?);
         }
         Ok(rooms)
     }
 
-    async fn chat_room(
+    fn chat_room(
         &self,
-        db: &mut Connection,
+        db: &Connection,
         mut row: ChatRow,
         last: Option<Message>,
         stands_in: bool,
@@ -121,7 +121,7 @@ impl Client {
         }
         let context = row.context.filter(|_| !row.listed.row.is_over());
         Ok(ChatRoom {
-            summary: summary(db, row.listed, last).await?,
+            summary: summary(db, row.listed, last)?,
             stands_in,
             is_self,
             pinned: row.pinned,

@@ -350,7 +350,7 @@ impl Client {
         let mut summaries = Vec::new();
         for room in listed {
             let last = room.last.and_then(|local| last.remove(&local));
-            summaries.push(summary(reader.db()?, room, last).await?);
+            summaries.push(summary(reader.db()?, room, last)?);
         }
         summaries.sort_by_key(|room| room.archived);
         Ok(summaries)
@@ -367,7 +367,7 @@ impl Client {
             Some(local) => message::by_local(reader.db()?, local)?,
             None => None,
         };
-        summary(reader.db()?, listed, last).await
+        summary(reader.db()?, listed, last)
     }
 
     /// Returns the unread messages by conversation. They stay unread until [`Client::mark_read`].
@@ -492,11 +492,7 @@ impl Client {
     }
 }
 
-async fn summary(
-    db: &mut Connection,
-    listed: ListedRoom,
-    last: Option<Message>,
-) -> Result<RoomSummary, ClientError> {
+fn summary(db: &Connection, listed: ListedRoom, last: Option<Message>) -> Result<RoomSummary, ClientError> {
     let mut row = listed.row;
     let is_awaited = listed.awaited && row.state == RoomState::Broken;
     if is_awaited && row.is_group() {

@@ -4,6 +4,9 @@
 //! rooms. [`Tx::commit`] makes all changes durable together. If a transaction is dropped, by an
 //! error or a cancelled future, the next one discards the state in memory and reads it again from
 //! the database. So the ratchets in memory are never ahead of those on disk.
+//!
+//! Statements are ordinary functions that never yield. A loop over many items in one transaction calls
+//! [`pause`] between them, because a browser runs the whole client in one thread.
 
 pub(crate) mod account;
 pub(crate) mod db;

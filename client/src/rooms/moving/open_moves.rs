@@ -26,9 +26,7 @@ pub(crate) fn waiting_reason(db: &Connection, room: &RoomId) -> Result<String, V
 pub(crate) fn declined(db: &Connection, room: &RoomId) -> Result<Vec<(RequestRow, Domain)>, VaultError> {
     let mut offers = Vec::new();
     for request in requests::declined(db, room)? {
-        // Boxed, because each list of rooms would otherwise carry the state of an invitation.
-        let hub = hub_unless_lost(db, &request, room)?;
-        offers.extend(hub.map(|hub| (request, hub)));
+        offers.extend(hub_unless_lost(db, &request, room)?.map(|hub| (request, hub)));
     }
     Ok(offers)
 }

@@ -83,7 +83,8 @@ pub(crate) fn finish(db: &Connection, alias: &Alias) -> Result<(), VaultError> {
         params![alias.to_string(), rand::random::<[u8; 16]>().as_slice()],
     )?;
     for statement in [
-        "DELETE FROM own_move", "UPDATE owner SET restored = NULL, revoked = NULL, rolled_back = NULL, deleted = NULL",
+        "DELETE FROM own_move",
+        "UPDATE owner SET restored = NULL, revoked = NULL, rolled_back = NULL, deleted = NULL",
         "UPDATE messages SET number = NULL WHERE number IS NOT NULL",
         "UPDATE slot_state SET seen = 0",
         "UPDATE invite_links SET revoked = 1 WHERE listed IS NOT NULL",

@@ -269,12 +269,12 @@ impl Table {
         after: Option<i64>,
         limit: u32,
     ) -> Result<Vec<NumberedRow>, VaultError> {
+        // The names of tables and columns come from this program.
         let names = quoted(columns);
         let sql = format!(
             "SELECT rowid AS place, {names} FROM {} WHERE rowid > ?1 ORDER BY rowid LIMIT +?2",
             self.name
         );
-        // The names of tables and columns come from this program.
         db.all(&sql, params![after.unwrap_or(i64::MIN), limit], numbered_row)
     }
 

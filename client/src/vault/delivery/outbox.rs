@@ -114,26 +114,27 @@ pub(crate) fn sealable(
 ) -> Result<Vec<PendingMessage>, VaultError> {
     db.all(
         pending!(
-        "r.room AS room, coalesce(m.room, r.room) AS stored_in, r.peer AS peer
-         FROM intents i
-         JOIN messages m ON m.local = i.local
-         LEFT JOIN contacts c ON c.alias = i.alias
-         JOIN rooms r ON r.room = CASE WHEN m.room = m.account THEN
-             (SELECT o.room FROM members n JOIN rooms o ON o.room = n.room
-                 WHERE n.account = m.account AND n.devices > 1 AND o.kind = 4 AND o.state = 'active' ORDER BY o.room LIMIT 1)
-             ELSE coalesce((SELECT current FROM rooms f WHERE f.room = m.room AND (m.kind <> 'control' OR m.deleted IS NOT NULL)), m.room,
-                 (SELECT d.room FROM rooms d WHERE d.peer = c.account AND d.state = 'active' AND d.reason IS NULL
-                 ORDER BY (SELECT h.local FROM last_heard h WHERE h.room = d.room) DESC, d.room LIMIT 1)) END
-         WHERE (r.state = 'active' OR (r.state = 'left' AND m.kind = 'control')) AND (r.stale IS NULL OR r.epoch > r.stale)
-             AND (i.despite_removals OR r.room NOT IN (SELECT back FROM memberships WHERE back IS NOT NULL))
-             AND r.room NOT IN (SELECT room FROM suspect_rooms)
-             AND r.room NOT IN (SELECT room FROM foreign_devices) AND i.local NOT IN (SELECT local FROM uploads)
-             AND (r.peer IS NULL OR r.peer NOT IN (SELECT account FROM doubted))
-             AND (r.kind IN (1, 4) OR ? AND NOT EXISTS (SELECT 1 FROM requests q
-                 CROSS JOIN rooms p ON p.room = q.continues CROSS JOIN members o ON o.room = r.room AND o.account = q.account
-                 WHERE q.standing = 'accepted' AND q.reason IS NULL AND p.conversation = r.conversation
-                     AND (q.consented = 1 OR q.offered IS NULL AND o.role >= ?)))
-         ORDER BY i.local LIMIT +?" ),
+            "r.room AS room, coalesce(m.room, r.room) AS stored_in, r.peer AS peer
+             FROM intents i
+             JOIN messages m ON m.local = i.local
+             LEFT JOIN contacts c ON c.alias = i.alias
+             JOIN rooms r ON r.room = CASE WHEN m.room = m.account THEN
+                 (SELECT o.room FROM members n JOIN rooms o ON o.room = n.room
+                     WHERE n.account = m.account AND n.devices > 1 AND o.kind = 4 AND o.state = 'active' ORDER BY o.room LIMIT 1)
+                 ELSE coalesce((SELECT current FROM rooms f WHERE f.room = m.room AND (m.kind <> 'control' OR m.deleted IS NOT NULL)), m.room,
+                     (SELECT d.room FROM rooms d WHERE d.peer = c.account AND d.state = 'active' AND d.reason IS NULL
+                     ORDER BY (SELECT h.local FROM last_heard h WHERE h.room = d.room) DESC, d.room LIMIT 1)) END
+             WHERE (r.state = 'active' OR (r.state = 'left' AND m.kind = 'control')) AND (r.stale IS NULL OR r.epoch > r.stale)
+                 AND (i.despite_removals OR r.room NOT IN (SELECT back FROM memberships WHERE back IS NOT NULL))
+                 AND r.room NOT IN (SELECT room FROM suspect_rooms)
+                 AND r.room NOT IN (SELECT room FROM foreign_devices) AND i.local NOT IN (SELECT local FROM uploads)
+                 AND (r.peer IS NULL OR r.peer NOT IN (SELECT account FROM doubted))
+                 AND (r.kind IN (1, 4) OR ? AND NOT EXISTS (SELECT 1 FROM requests q
+                     CROSS JOIN rooms p ON p.room = q.continues CROSS JOIN members o ON o.room = r.room AND o.account = q.account
+                     WHERE q.standing = 'accepted' AND q.reason IS NULL AND p.conversation = r.conversation
+                         AND (q.consented = 1 OR q.offered IS NULL AND o.role >= ?)))
+             ORDER BY i.local LIMIT +?"
+        ),
         params![is_caught_up, int(Role::Admin.code()), limit],
         read_pending,
     )
@@ -143,10 +144,10 @@ pub(crate) fn sealable(
 pub(crate) fn waiting_notes(db: &Connection, own: &AccountId) -> Result<Vec<PendingMessage>, VaultError> {
     db.all(
         pending!(
-        "m.room AS room, m.room AS stored_in, m.peer AS peer FROM intents i CROSS JOIN messages m ON m.local = i.local
-         WHERE i.alias = (SELECT alias FROM owner) AND m.room = ? AND i.local NOT IN (SELECT local FROM uploads)
-         ORDER BY i.local"
-    ),
+            "m.room AS room, m.room AS stored_in, m.peer AS peer FROM intents i CROSS JOIN messages m ON m.local = i.local
+             WHERE i.alias = (SELECT alias FROM owner) AND m.room = ? AND i.local NOT IN (SELECT local FROM uploads)
+             ORDER BY i.local"
+        ),
         params![own.as_bytes()],
         read_pending,
     )

@@ -125,9 +125,7 @@ pub(crate) fn find_own(
          WHERE account = ?
          AND room IN (SELECT b.room FROM rooms a JOIN rooms b USING (conversation) WHERE a.room = ?) AND id BETWEEN ? AND ? LIMIT 1",
         params![own.as_bytes(), room.as_bytes(), bound(0), bound(u8::MAX)],
-        |row| {
-        Ok(OwnMessage { local: number(row, "local")?, elsewhere: number(row, "elsewhere")? == 1 })
-    },
+        |row| Ok(OwnMessage { local: number(row, "local")?, elsewhere: number(row, "elsewhere")? == 1 }),
     )
 }
 

@@ -55,13 +55,13 @@ pub(crate) fn find(db: &Connection, body: &BodyHash) -> Result<Option<SentMessag
          LEFT JOIN messages m ON m.local = s.local WHERE s.body = ?",
         params![body.as_bytes()],
         |row| {
-        Ok(SentMessage {
-            room: id(row, "room", RoomId::from_slice)?,
-            epoch: Epoch(number(row, "epoch")?),
-            content: row.get("content")?,
-            is_answer: number(row, "is_answer")? == 1,
-        })
-    },
+            Ok(SentMessage {
+                room: id(row, "room", RoomId::from_slice)?,
+                epoch: Epoch(number(row, "epoch")?),
+                content: row.get("content")?,
+                is_answer: number(row, "is_answer")? == 1,
+            })
+        },
     )
 }
 

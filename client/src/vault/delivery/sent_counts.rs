@@ -99,7 +99,8 @@ pub(crate) fn last_text(db: &Connection, room: &RoomId) -> Result<Option<LastTex
          WHERE r.conversation = (SELECT conversation FROM rooms WHERE room = ?) ORDER BY s.seq DESC LIMIT 1",
         params![room.as_bytes()],
         |row| Ok((number(row, "seq")?, Millis(number(row, "sealed")?))),
-    )? else {
+    )?
+    else {
         return Ok(None);
     };
     let audience = db.collect(
@@ -190,12 +191,12 @@ pub(crate) fn contents(
 ) -> Result<Vec<(u64, Vec<u8>)>, VaultError> {
     db.all(
         concat!(
-        "SELECT s.count, m.content FROM sent_counts s CROSS JOIN messages m ON m.local = s.local AND m.id = s.id
-         WHERE s.room = ?1 AND s.count BETWEEN ?2 AND ?3 AND s.seq > ?4 AND s.sealed >= ?5 AND m.content IS NOT NULL
-             AND (m.state <> 'failed' OR m.number IS NOT NULL) AND NOT ",
-        may_be_opened!(),
-        " ORDER BY s.count LIMIT +?6",
-    ),
+            "SELECT s.count, m.content FROM sent_counts s CROSS JOIN messages m ON m.local = s.local AND m.id = s.id
+             WHERE s.room = ?1 AND s.count BETWEEN ?2 AND ?3 AND s.seq > ?4 AND s.sealed >= ?5 AND m.content IS NOT NULL
+                 AND (m.state <> 'failed' OR m.number IS NOT NULL) AND NOT ",
+            may_be_opened!(),
+            " ORDER BY s.count LIMIT +?6",
+        ),
         params![
             gap.room.as_bytes(),
             int(gap.first),
@@ -251,16 +252,16 @@ pub(crate) fn omitted(
     };
     db.all(
         concat!(
-        "SELECT s.local, s.seq,
-             iif(iif(m.content IS NULL, m.local IS NOT NULL AND m.timer IS NULL, m.kind = 'text'), s.id, NULL) AS text,
-             s.seq > ?4 AND s.sealed >= ?5 AND m.content IS NOT NULL AS is_withheld
-         FROM sent_counts s LEFT JOIN messages m ON m.local = s.local
-         WHERE s.room = ?1 AND s.count BETWEEN ?2 AND ?3
-             AND (s.seq <= ?4 AND s.local > ?6 OR s.seq > ?4 AND (s.sealed < ?5 OR m.content IS NULL OR ",
-        may_be_opened!(),
-        ")) AND (m.local IS NULL OR (m.content IS NOT NULL OR m.deleted = 0) AND (m.state <> 'failed' OR m.number IS NOT NULL))
-             AND NOT EXISTS (SELECT 1 FROM sent_counts later WHERE later.local = s.local AND later.seq > s.seq) ORDER BY s.count",
-    ),
+            "SELECT s.local, s.seq,
+                 iif(iif(m.content IS NULL, m.local IS NOT NULL AND m.timer IS NULL, m.kind = 'text'), s.id, NULL) AS text,
+                 s.seq > ?4 AND s.sealed >= ?5 AND m.content IS NOT NULL AS is_withheld
+             FROM sent_counts s LEFT JOIN messages m ON m.local = s.local
+             WHERE s.room = ?1 AND s.count BETWEEN ?2 AND ?3
+                 AND (s.seq <= ?4 AND s.local > ?6 OR s.seq > ?4 AND (s.sealed < ?5 OR m.content IS NULL OR ",
+            may_be_opened!(),
+            ")) AND (m.local IS NULL OR (m.content IS NOT NULL OR m.deleted = 0) AND (m.state <> 'failed' OR m.number IS NOT NULL))
+                 AND NOT EXISTS (SELECT 1 FROM sent_counts later WHERE later.local = s.local AND later.seq > s.seq) ORDER BY s.count",
+        ),
         params![
             gap.room.as_bytes(),
             int(gap.first),

@@ -170,7 +170,7 @@ pub(crate) fn release(db: &Connection, local: u64) -> Result<(), VaultError> {
              AND NOT EXISTS (SELECT 1 FROM shared_files s WHERE s.blob = f.blob AND s.messages > 0)
              AND NOT EXISTS (SELECT 1 FROM file_references g JOIN messages n USING (local)
                  WHERE g.blob = f.blob AND g.local <> ?1 AND n.outgoing = 1 AND n.account IS NOT NULL AND n.state <> 'failed')",
-        ] {
+    ] {
         db.run(change, params![int(local)])?;
     }
     db.run("DELETE FROM shared_files WHERE messages <= 0", &[])?;

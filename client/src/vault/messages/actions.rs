@@ -99,14 +99,14 @@ pub(crate) fn target(
          FROM messages WHERE id = ? AND coalesce(peer, room) = ? AND details ->> '$.origin.import' IS NULL ORDER BY rank DESC LIMIT 1",
         params![named.as_bytes(), within.id()],
         |row| {
-        Ok(Target {
-            local: number(row, "local")?,
-            account: optional_id(row, "account", AccountId::from_slice)?,
-            is_text: number(row, "is_text")? == 1,
-            revision: (number(row, "revision")?, optional_id(row, "revised_by", MessageId::from_slice)?),
-            deleted: number(row, "deleted")? == 1,
-        })
-    },
+            Ok(Target {
+                local: number(row, "local")?,
+                account: optional_id(row, "account", AccountId::from_slice)?,
+                is_text: number(row, "is_text")? == 1,
+                revision: (number(row, "revision")?, optional_id(row, "revised_by", MessageId::from_slice)?),
+                deleted: number(row, "deleted")? == 1,
+            })
+        },
     )
 }
 

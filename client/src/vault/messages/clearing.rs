@@ -49,7 +49,7 @@ pub(crate) fn all(
     let (received, written) = db.one(
         settled!(
             "max(iif(kind = 'text' AND outgoing = 0, sent, NULL)) AS received,
-         max(iif(kind = 'room' OR outgoing = 1, moment, NULL)) AS written",
+             max(iif(kind = 'room' OR outgoing = 1, moment, NULL)) AS written",
             "AND rank = 4611686018427387904 AND state <> 'failed'"
         ),
         params![conversation, &alias],

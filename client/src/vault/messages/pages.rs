@@ -158,7 +158,6 @@ pub(crate) fn read(
         None => false,
     };
     let sql = statement(scope, &filter, order, is_common);
-    // All parts of the statement are constants of this file.
     let params = params![
         scope.id(),
         scope.alias(),

@@ -29,7 +29,6 @@ const THREAD: &str = "WHERE m.local IN (WITH RECURSIVE
 
 /// Returns the thread that a message belongs to, in the order of its conversation. It is empty if there is no such message.
 pub(crate) fn of(db: &Connection, local: u64) -> Result<Vec<Message>, VaultError> {
-    // Both parts are constants.
     message::read_all(db, &format!("{SELECT}{THREAD}"), params![int(local), MAX_THREAD])
 }
 

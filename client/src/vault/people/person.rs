@@ -66,7 +66,7 @@ pub(crate) fn list(db: &Connection) -> Result<Vec<Person>, VaultError> {
     db.all(
         select!(
             "WHERE c.consent = 1 OR b.blocked = 1 OR n.value IS NOT NULL OR o.value IS NOT NULL
-         ORDER BY coalesce(json_extract(n.value, '$'), c.alias) COLLATE NOCASE, c.account"
+             ORDER BY coalesce(json_extract(n.value, '$'), c.alias) COLLATE NOCASE, c.account"
         ),
         &[],
         read,
@@ -77,8 +77,8 @@ pub(crate) fn list(db: &Connection) -> Result<Vec<Person>, VaultError> {
 pub(crate) fn listed(db: &Connection, alias: &Alias) -> Result<Option<Person>, VaultError> {
     db.optional(
         select!(
-        "WHERE c.alias = ? AND (c.consent = 1 OR b.blocked = 1 OR n.value IS NOT NULL OR o.value IS NOT NULL)"
-    ),
+            "WHERE c.alias = ? AND (c.consent = 1 OR b.blocked = 1 OR n.value IS NOT NULL OR o.value IS NOT NULL)"
+        ),
         params![alias.to_string()],
         read,
     )

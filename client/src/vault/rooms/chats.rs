@@ -109,11 +109,11 @@ pub(crate) fn without_room(db: &Connection, own: &AccountId, suite: u64) -> Resu
         select!(
             standing_in!(
                 "SELECT ?1 AS account WHERE EXISTS (SELECT 1 FROM messages WHERE peer = ?1)
-             UNION SELECT unhex(substr(name, 7)) FROM records WHERE name GLOB 'draft/*' AND value IS NOT NULL
-             UNION SELECT unhex(substr(name, 8)) FROM records WHERE name GLOB 'pinned/*' AND value IS NOT NULL
-             UNION SELECT account FROM contacts c WHERE EXISTS
-                (SELECT 1 FROM messages m WHERE m.peer = c.account AND m.rank < 1 << 62 AND m.kind = 'text')
-             UNION SELECT peer FROM messages WHERE state IN ('queued', 'sealed', 'failed') AND kind = 'text'"
+                 UNION SELECT unhex(substr(name, 7)) FROM records WHERE name GLOB 'draft/*' AND value IS NOT NULL
+                 UNION SELECT unhex(substr(name, 8)) FROM records WHERE name GLOB 'pinned/*' AND value IS NOT NULL
+                 UNION SELECT account FROM contacts c WHERE EXISTS
+                    (SELECT 1 FROM messages m WHERE m.peer = c.account AND m.rank < 1 << 62 AND m.kind = 'text')
+                 UNION SELECT peer FROM messages WHERE state IN ('queued', 'sealed', 'failed') AND kind = 'text'"
             ),
             "rooms.peer = ?1 OR contacts.alias IS NOT NULL"
         ),
