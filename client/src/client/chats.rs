@@ -197,10 +197,10 @@ impl Client {
         let mut tx = ClientTx::begin(&self.0).await?;
         let alias = if let Conversation::With(alias) = of { Some(alias) } else { None };
         let deleted = match conversation_key(tx.vault.db()?, of) {
-            Ok(within) => clear_everywhere(&mut tx, &within, alias, remove)?,
+            Ok(within) => clear_everywhere(&mut tx, &within, alias, remove).await?,
             // Messages to an address that does not exist are only on this device.
             Err(unknown @ ClientError::UnknownConversation(_)) => {
-                match clearing::all(tx.vault.db()?, None, alias, Cleared::default())? {
+                match clearing::all(tx.vault.db()?, None, alias, Cleared::default()).await? {
                     (0, _) => return Err(unknown),
                     (deleted, _) => deleted,
                 }
@@ -258,7 +258,7 @@ fn key_if_known(db: &Connection, of: &Conversation) -> Result<Option<Conversatio
 }
 
 /// Deletes the messages here, and writes the records by which the other devices follow.
-fn clear_everywhere(
+async fn clear_everywhere(
     tx: &mut ClientTx<'_>,
     within: &ConversationId,
     alias: Option<&Alias>,
@@ -267,7 +267,7 @@ fn clear_everywhere(
     let (name, now) = (cleared_record::record(within), tx.now);
     let before = records::find(tx.vault.db()?, &name)?.as_ref().and_then(cleared_record::read);
     let before = Cleared { at: tx.time(), ..before.unwrap_or_default() };
-    let (deleted, cleared) = clearing::all(tx.vault.db()?, Some(within.id()), alias, before)?;
+    let (deleted, cleared) = clearing::all(tx.vault.db()?, Some(within.id()), alias, before).await?;
     let deleted = deleted + imported::clear(tx.vault.db()?, within.id(), cleared.at)?;
     let value = serde_json::to_string(&cleared).map_err(|error| VaultError::Content(error.to_string()))?;
     records::set(tx.vault.db()?, &name, Some(value), now)?;

@@ -40,6 +40,7 @@ use std::time::Duration;
 
 use futures::future::BoxFuture;
 use posthouse_runtime::fs;
+use posthouse_runtime::task::pause;
 use posthouse_spec::client::Refusal;
 use posthouse_spec::registration_link::RegistrationLink;
 use posthouse_spec::slot::SlotKind;
@@ -415,6 +416,7 @@ impl Client {
         let mut going = false;
         let mut until: BTreeMap<String, Millis> = BTreeMap::new();
         for local in locals {
+            pause().await;
             if let Some(read) = message::mark_read(tx.db()?, *local)? {
                 slot_state::want(tx.db()?, &read.room, SlotKind::Receipts)?;
                 let until = until.entry(read.conversation).or_default();

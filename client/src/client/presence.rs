@@ -1,5 +1,6 @@
 //! Receipts, typing notifications, last seen, and the privacy settings for them.
 
+use posthouse_runtime::task::pause;
 use posthouse_spec::{AccountId, Alias, RoomId};
 use rusqlite::Connection;
 
@@ -83,6 +84,7 @@ impl Client {
         let now = clock::now();
         let mut shown = Vec::with_capacity(people.len());
         for (account, alias) in people {
+            pause().await;
             let allowed = privacy::find(db, Some(&ConversationId::Peer(account)))?.last_seen;
             let last_seen = match allowed {
                 // A message is also evidence of presence.

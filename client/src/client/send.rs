@@ -1,6 +1,7 @@
 //! Sending, replying and forwarding. A message is stored first, which needs no network. A running sync sends it
 //! at once.
 
+use posthouse_runtime::task::pause;
 use posthouse_spec::cbor::List;
 use posthouse_spec::limits::MAX_TEXT;
 use posthouse_spec::{AccountId, Alias, MessageId, Millis, RoomId};
@@ -76,6 +77,7 @@ impl Client {
         let to = To::from(to);
         let (mut tx, mut locals) = (self.begin_message(&to, "").await?, Vec::new());
         for text in texts {
+            pause().await;
             locals.push(store_or_hold(&mut tx, &to, MessageBody::of(text))?);
         }
         self.finish(tx).await?;

@@ -23,7 +23,7 @@ pub(super) async fn check_rooms(context: &Context, emitter: &Emitter) -> Result<
         return Ok(());
     }
     let mut tx = ClientTx::begin(context).await?;
-    device_checks::check_rooms(&mut tx)?;
+    device_checks::check_rooms(&mut tx).await?;
     let (events, work) = tx.commit().await?;
     if work {
         context.signals.want_work();
@@ -80,7 +80,7 @@ pub(super) async fn fetch(
             // account.
             let retry = !wanted_chains::remove(tx.vault.db()?, &wanted)?;
             let why = met.err().map(|error| error.to_string());
-            content::attribute(&mut tx, &wanted.account, &wanted.home, why.as_deref())?;
+            content::attribute(&mut tx, &wanted.account, &wanted.home, why.as_deref()).await?;
             received_cards::take_waiting_cards(&mut tx, &wanted.account)?;
             recovered::tell_new_devices(&mut tx, &wanted.account)?;
             if is_last_word(&mut tx, &wanted)? {

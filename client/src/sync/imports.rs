@@ -10,6 +10,7 @@ use std::time::Duration;
 use miniz_oxide::deflate::compress_to_vec;
 use miniz_oxide::inflate::decompress_to_vec_with_limit;
 use posthouse_crypto::{BlobOpener, BlobSealer, BlobSecret};
+use posthouse_runtime::task::pause;
 use posthouse_runtime::time;
 use posthouse_spec::Domain;
 use posthouse_spec::blob::BlobShape;
@@ -200,6 +201,7 @@ async fn take(context: &Context, part: &Part) -> Result<bool, ClientError> {
     let (mut tx, mut chats) = (context.vault.begin().await?, BTreeSet::new());
     let db = tx.db()?;
     for message in messages.iter().flatten() {
+        pause().await;
         let cleared = records::find(db, &format!("{}{}", clearing::PREFIX, hex::encode(message.place.id())))?;
         let is_cleared =
             cleared.as_ref().and_then(clearing::read).is_some_and(|cleared| cleared.at >= message.imported);

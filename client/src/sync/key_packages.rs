@@ -3,6 +3,7 @@
 
 use futures::future::BoxFuture;
 use posthouse_crypto::room::member::{forget_key_packages, key_package};
+use posthouse_runtime::task::pause;
 use posthouse_spec::Millis;
 use posthouse_spec::client::http::{Base64, KeyPackageCounts, KeyPackageUpload};
 use posthouse_spec::limits::{KEY_PACKAGES_PER_DEVICE, LEAF_CLAIM_LIFETIME_MS, MAX_UPLOAD};
@@ -60,6 +61,7 @@ async fn make(context: &Context, suite: Suite, at_relay: u64) -> Result<bool, Cl
     }
     let mut made = false;
     for last_resort in wanted {
+        pause().await;
         let identity = leaf_identity(&context.owner);
         let package = key_package(tx.keys(), &identity, suite, last_resort, &mut rand::rng(), now)
             .map_err(|error| ClientError::Room { doing: DOING.to_owned(), why: error.to_string() })?;

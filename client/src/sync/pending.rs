@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use posthouse_runtime::task::pause;
 use posthouse_spec::client::Delivery;
 use posthouse_spec::{Alias, ManifestSeq, Millis, PublicKey, RoomId};
 
@@ -143,6 +144,7 @@ async fn fail(
     let reason = error.to_string();
     let mut tx = context.vault.begin().await?;
     for local in outbox::intents_for(tx.db()?, alias)? {
+        pause().await;
         outbox::forget_intent(tx.db()?, local)?;
         uploads::stop(tx.db()?, local)?;
         message::set_failed(tx.db()?, local, error.code(), &reason)?;

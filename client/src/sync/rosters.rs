@@ -6,6 +6,7 @@
 use std::collections::BTreeMap;
 
 use futures::future::join_all;
+use posthouse_runtime::task::pause;
 use posthouse_spec::card::Card;
 use posthouse_spec::cbor::List;
 use posthouse_spec::client::Refusal;
@@ -74,6 +75,7 @@ pub(super) async fn compare_all(context: &Context, emitter: &Emitter) -> Result<
     let hastened = Some(roster_checks::due(db)?).filter(|due| *due < regular);
     let (mut lacking, mut next) = (Vec::new(), hastened.unwrap_or(now.after(INTERVAL_MS)));
     for (id, epoch) in listed.iter().flatten() {
+        pause().await;
         if is_lacking(db, id, *epoch)? {
             let (attempts, due) = roster_checks::find_lacking(db, id)?.unwrap_or_default();
             let due = if due <= now {

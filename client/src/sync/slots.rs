@@ -7,6 +7,7 @@
 use std::collections::{BTreeMap, HashMap};
 use std::time::Duration;
 
+use posthouse_runtime::task::pause;
 use posthouse_runtime::time::Instant;
 use posthouse_spec::cbor::Octets;
 use posthouse_spec::client::Up;
@@ -149,6 +150,7 @@ impl Slots {
     ) -> Result<(), ClientError> {
         let mut tx = ClientTx::begin(context).await?;
         for push in pushes {
+            pause().await;
             self.seen = self.seen.max(push.change);
             let place = (push.room, push.kind);
             if push.body.is_empty()

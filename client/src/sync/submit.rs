@@ -10,6 +10,7 @@ use std::sync::atomic::Ordering;
 use std::time::Duration;
 
 use posthouse_crypto::message_id;
+use posthouse_runtime::task::pause;
 use posthouse_runtime::time::Instant;
 use posthouse_spec::Number;
 use posthouse_spec::cbor::{Cbor as _, Octets};
@@ -218,6 +219,7 @@ impl Submitter {
             lost_states::begin(tx.db()?, &first.room, false, clock::now().after(DECISION_WAIT_MS))?;
         }
         for item in &items {
+            pause().await;
             if first.is_some_and(|first| first.room == item.room) {
                 // All of the room, so that they keep their order.
                 outbox::requeue_for_encryption(tx.db()?, item)?;
@@ -273,6 +275,7 @@ async fn close_up_after_restore(
     if lost > 0 {
         let mut next = accepted.next();
         for item in &items {
+            pause().await;
             move_down(&mut tx.vault, item, next)?;
             next = next.next();
         }
@@ -309,6 +312,7 @@ pub(super) async fn seal(
     let mut sealed = Vec::new();
     let mut last = owner::positions(tx.db()?)?.last_number;
     for item in outbox::sealable(tx.db()?, limit, is_caught_up)? {
+        pause().await;
         let attempt = match seal_one(&mut tx, context, &item, last.next()) {
             // What is kept of its room cannot be read.
             Err(ClientError::Room { doing, why }) => {

@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 use std::time::Duration;
 
 use futures::{StreamExt as _, stream};
+use posthouse_runtime::task::pause;
 use posthouse_runtime::time::{Instant, timeout};
 use posthouse_spec::Millis;
 use posthouse_spec::client::Refusal;
@@ -56,6 +57,7 @@ impl TeamWatch {
         if !rooms.is_empty() && context.signals.is_caught_up() {
             let mut tx = ClientTx::begin(context).await?;
             for id in rooms {
+                pause().await;
                 if let Some(room) = room::by_id(tx.vault.db()?, &id)?
                     && desync::check(&mut tx, &id)?
                 {

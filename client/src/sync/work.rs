@@ -277,9 +277,9 @@ impl Worker<'_> {
         drop(reader);
         let mut tx = ClientTx::begin(context).await?;
         account_changes::follow_news(&mut tx)?;
-        content::resume(&mut tx)?;
+        content::resume(&mut tx).await?;
         if has_due {
-            lost_messages::send_due(&mut tx)?;
+            lost_messages::send_due(&mut tx).await?;
             membership::arrivals::show_overdue(&mut tx)?;
         }
         let (events, work) = tx.commit().await?;

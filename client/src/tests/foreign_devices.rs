@@ -228,7 +228,7 @@ async fn a_room_with_a_foreign_device_of_old_is_silent() {
     tx.commit().await.expect("durable");
     let mut tx = ClientTx::begin(bob.context()).await.expect("a transaction");
     foreign_devices::check_later(tx.vault.db().expect("db"), &founded.room).expect("noted");
-    device_checks::check_rooms(&mut tx).expect("checked");
+    device_checks::check_rooms(&mut tx).await.expect("checked");
     let (events, _) = tx.commit().await.expect("durable");
     let warned = |event: &Event| matches!(event, Event::Notice(notice) if notice.code == "foreign-device");
     assert_eq!(events.iter().filter(|event| warned(event)).count(), 1, "{events:?}");

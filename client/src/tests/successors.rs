@@ -242,7 +242,7 @@ async fn who_is_invited_by_another_member_learns_from_the_founder_whom_to_await(
     assert_eq!(dave.client.members(&room).await.expect("members").len(), 4);
 
     let mut tx = ClientTx::begin(alice.context()).await.expect("a transaction");
-    lost_messages::send_due(&mut tx).expect("queued");
+    lost_messages::send_due(&mut tx).await.expect("queued");
     tx.commit().await.expect("durable");
     hub.settle(&[&alice, &dave]).await;
     assert_eq!(dave.client.members(&room).await.expect("members").len(), 3);
@@ -511,7 +511,7 @@ async fn a_message_whose_author_was_unconfirmed_in_a_former_room_is_taken_when_i
         body_hash: [1; 32],
     };
     content::take(&mut tx, &mut former, message.clone()).expect("kept");
-    content::attribute(&mut tx, &message.account, &message.home, Some("no answer")).expect("refused");
+    content::attribute(&mut tx, &message.account, &message.home, Some("no answer")).await.expect("refused");
     let again = Unattributed { home: author.alias.domain.clone(), body_hash: [2; 32], ..message };
     content::take(&mut tx, &mut former, again).expect("taken");
     tx.commit().await.expect("the vault");

@@ -4,6 +4,7 @@
 //! than be shown as somebody's.
 
 use posthouse_crypto::message_id;
+use posthouse_runtime::task::pause;
 use posthouse_spec::cbor::{Cbor as _, Malformed};
 use posthouse_spec::content::{Count, Extras, MimiContent, Unread};
 use posthouse_spec::room::{RoomContext, RoomKind};
@@ -96,7 +97,7 @@ pub(crate) fn take(
 }
 
 /// Takes what waited for an account's chain from the relay `home`: it is here now, or cannot be had, and `why` says so.
-pub(crate) fn attribute(
+pub(crate) async fn attribute(
     tx: &mut ClientTx<'_>,
     account: &AccountId,
     home: &Domain,
@@ -105,6 +106,7 @@ pub(crate) fn attribute(
     room_events::rename(tx, account)?;
     let chain = tx.account_of(account)?;
     for message in unattributed::take(tx.vault.db()?, account, home)? {
+        pause().await;
         let Some(mut room) = room::by_id(tx.vault.db()?, &message.room)? else { continue };
         let reason = match (authorship::of_message(tx, &message, chain.as_deref())?, why) {
             (Authorship::Confirmed, _) => {
@@ -150,10 +152,11 @@ fn store_or_postpone(
 }
 
 /// Processes the [`postponed`] messages that need not wait any longer.
-pub(crate) fn resume(tx: &mut ClientTx<'_>) -> Result<(), ClientError> {
+pub(crate) async fn resume(tx: &mut ClientTx<'_>) -> Result<(), ClientError> {
     for (id, waiting) in postponed::due(tx.vault.db()?)? {
         let chat = room::chat_id(tx.vault.db()?, &id)?;
         for message in unattributed::take_postponed(tx.vault.db()?, &id, waiting)? {
+            pause().await;
             let (db, own) = (tx.vault.db()?, tx.owner.account.id());
             let entered = memberships::of(db, &chat, &own)?.membership.time;
             // The successor that the device has entered meanwhile may know nothing of a later removal.

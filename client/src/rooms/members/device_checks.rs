@@ -3,6 +3,7 @@
 //! check is for older or hostile hubs, and for rooms that are older than that rule.
 
 use posthouse_crypto::ProvenDevices;
+use posthouse_runtime::task::pause;
 use posthouse_spec::policy::Member;
 use posthouse_spec::{AccountId, DeviceId, RoomId};
 
@@ -223,8 +224,9 @@ pub(crate) fn follow(tx: &mut ClientTx<'_>, account: &AccountId) -> Result<(), C
 }
 
 /// Checks the devices and roles of all rooms that are queued for it.
-pub(crate) fn check_rooms(tx: &mut ClientTx<'_>) -> Result<(), ClientError> {
+pub(crate) async fn check_rooms(tx: &mut ClientTx<'_>) -> Result<(), ClientError> {
     while let Some(room) = foreign_devices::unchecked(tx.vault.db()?)? {
+        pause().await;
         foreign_devices::checked(tx.vault.db()?, &room)?;
         let row = room::by_id(tx.vault.db()?, &room)?;
         if !row.is_some_and(|row| row.is_in_use() && row.is_current()) || tx.vault.room(&room).is_err() {

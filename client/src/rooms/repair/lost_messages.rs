@@ -4,6 +4,7 @@
 
 use std::collections::BTreeMap;
 
+use posthouse_runtime::task::pause;
 use posthouse_spec::Millis;
 use posthouse_spec::account::EventBody;
 use posthouse_spec::cbor::{Cbor as _, List, Octets};
@@ -180,8 +181,9 @@ pub(crate) fn redirect(tx: &mut ClientTx<'_>, room: &RoomRow) -> Result<(), Clie
 }
 
 /// Queues the wanted markers, and the requests that are due.
-pub(crate) fn send_due(tx: &mut ClientTx<'_>) -> Result<(), ClientError> {
+pub(crate) async fn send_due(tx: &mut ClientTx<'_>) -> Result<(), ClientError> {
     for (room, kind) in sent_counts::wanted_markers(tx.vault.db()?)? {
+        pause().await;
         sent_counts::remove_marker(tx.vault.db()?, &room)?;
         let Some(row) = room::by_id(tx.vault.db()?, &room)? else { continue };
         if row.is_current() && row.is_group() {

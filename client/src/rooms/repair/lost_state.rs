@@ -7,6 +7,7 @@
 
 use posthouse_crypto::room::RoomError;
 use posthouse_crypto::room::member::Room;
+use posthouse_runtime::task::pause;
 use posthouse_spec::RoomId;
 use posthouse_spec::cbor::List;
 use posthouse_spec::client::Refusal;
@@ -285,6 +286,7 @@ async fn apply_decisions(
     let mut tx = ClientTx::begin(context).await?;
     if let Some(mut room) = room::by_id(tx.vault.db()?, id)? {
         for decided in decisions.decided.into_vec() {
+            pause().await;
             let delivery = DecidedDelivery { room: *id, decided, relays: List::default() };
             let taken = match room.state {
                 RoomState::Active => decisions::take(&mut tx, &mut room, &delivery),

@@ -1,5 +1,6 @@
 //! Deletes the messages of a conversation, here and in the same way on the account's other devices.
 
+use posthouse_runtime::task::pause;
 use posthouse_spec::{Alias, Millis};
 use rusqlite::{Connection, params};
 use serde::{Deserialize, Serialize};
@@ -39,8 +40,8 @@ macro_rules! settled {
 
 /// Deletes all messages that do not wait to be sent. Returns their number, and `before` moved past them.
 /// Those from other programs can be millions, and are [deleted in steps](super::imported::clear).
-pub(crate) fn all(
-    db: &Connection,
+pub(crate) async fn all(
+    db: &mut Connection,
     conversation: Option<&[u8]>,
     alias: Option<&Alias>,
     before: Cleared,
@@ -65,6 +66,7 @@ pub(crate) fn all(
             number(row, "local")
         })?;
     for &local in &locals {
+        pause().await;
         actions::hide(db, local)?;
     }
     Ok((locals.len() as u64, cleared))
