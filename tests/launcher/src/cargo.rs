@@ -43,7 +43,8 @@ pub(crate) fn build(folder: &Path, options: &[&str]) -> io::Result<()> {
                 || name.starts_with("CARGO_MANIFEST_")
                 || matches!(name, "CARGO_CRATE_NAME" | "CARGO_BIN_NAME" | "CARGO_PRIMARY_PACKAGE" | "OUT_DIR")
         });
-        if is_set_by_cargo || name == "LD_LIBRARY_PATH" {
+        // `.ci/timed` sets the last one for the test harness only.
+        if is_set_by_cargo || name == "LD_LIBRARY_PATH" || name == "RUSTC_BOOTSTRAP" {
             command.env_remove(&name);
         }
     }
