@@ -3,7 +3,7 @@
 
 /** Parameters and result of each method. */
 export interface Methods {
-  /** Returns the version of the protocol and of the program. */
+  /** Returns the protocol version and the program version. */
   'rpc.version': {
     params: Record<string, never>;
     result: Version;
@@ -14,48 +14,48 @@ export interface Methods {
     result: Listing;
   };
   /**
-   * Sends a text or files. Without a connection they are stored: the next command that connects sends them, and
-   * `retry` finishes a long upload.
+   * Sends a message or files. If you are offline, the message is queued and sent by the next command that connects.
+   * Use `retry` to finish a long upload.
    */
   send: {
     params: {
-      /**
-       * Recipient: a person such as bob@b.example, a room (name, id, or the beginning of the id), or a broadcast
-       * list.
-       */
+      /** The recipient: a person such as bob@b.example, a group (name, id or id prefix), or a broadcast list. */
       to: string;
-      /** Sends pictures in their full size. Only their metadata is removed. */
+      /** Sends pictures at full size. Only their metadata is removed. */
       as_file?: boolean | null;
       /**
-       * Files to send as one message. Pictures are made smaller, and lose what they say about place and camera. -
-       * is standard input.
+       * The files to send in one message, or - for standard input. Pictures are scaled down, and their location and
+       * camera data is removed.
        */
       files?: string[] | null;
       /**
-       * A key that no other send has, of at most 64 bytes. If the call is repeated with it, nothing is sent twice.
-       * Not for lists.
+       * A unique idempotency key of at most 64 bytes. If you repeat the call with the same key, nothing is sent
+       * twice. Not supported for broadcast lists.
        */
       key?: string | null;
-      /** The name of the file for the others. */
+      /** The file name that recipients see. */
       name?: string | null;
-      /** The name of each file for the others, in the same order. */
+      /** The file names that recipients see, in the same order as `files`. */
       names?: string[] | null;
-      /** Makes no preview of a link, even if `privacy` has switched previews on. */
+      /** Does not add a link preview, even if previews are turned on in `privacy`. */
       no_preview?: boolean | null;
-      /** Asks the others' clients to delete the files after they were opened. Nobody can enforce this. */
+      /**
+       * Sends the files as view once: the recipients' apps are asked to delete them after opening. This cannot be
+       * enforced.
+       */
       once?: boolean | null;
-      /** Changes nothing, so that also the metadata is sent, such as the place where a picture was taken. */
+      /** Sends files unchanged, including metadata such as location data. */
       original?: boolean | null;
       /**
-       * Sends it as a reply to this message of the same conversation: its number in `history`, which is `local` in
-       * JSON.
+       * Sends the message as a reply to the message with this number (`local` in JSON), which must be in the same
+       * chat.
        */
       reply_to?: number | null;
-      /** Texts, each a message of its own, sent in this order. With files, the first one is their caption. */
+      /** The texts to send, in order, each as a separate message. With `files`, the first text is the caption. */
       texts?: string[] | null;
       /** Sends a recording as a voice message. */
       voice?: boolean | null;
-      /** How long to try to reach the relay, milliseconds. */
+      /** How long to keep trying to reach the relay, in milliseconds. */
       timeout_ms?: number | null;
     };
     result: {
@@ -65,14 +65,14 @@ export interface Methods {
     };
   };
   /**
-   * Returns the preview of the first link in a text, if `privacy` has switched previews on and the page has one.
-   * The next `send` with that link uses it.
+   * Returns a preview of the first link in a text, if previews are turned on in `privacy` and the page provides
+   * one. The next `send` with that link reuses the preview.
    */
   preview: {
     params: {
       /** The text. */
       text: string;
-      /** How long to try to reach the relay, milliseconds. */
+      /** How long to keep trying to reach the relay, in milliseconds. */
       timeout_ms?: number | null;
     };
     result: {
@@ -81,19 +81,19 @@ export interface Methods {
       warnings: Warning[];
     };
   };
-  /** Saves the files of a message. */
+  /** Saves a message's attachments. */
   save: {
     params: {
-      /** The message: its number in `history`, which is `local` in JSON. */
+      /** The message number, as shown by `history` (`local` in JSON). */
       message: number;
-      /** Only this file, if the message has several: 1 for the first one. */
+      /** Saves only the attachment with this number, counting from 1. */
       file?: number | null;
       /**
-       * A folder, or the name of a new file. A folder whose name ends with / is created [default: the current
+       * A folder, or the name of a new file. If the path ends with /, the folder is created [default: the current
        * folder].
        */
       to?: string | null;
-      /** How long to try to reach the relay, milliseconds. */
+      /** How long to keep trying to reach the relay, in milliseconds. */
       timeout_ms?: number | null;
     };
     result: {
@@ -102,32 +102,32 @@ export interface Methods {
       warnings: Warning[];
     };
   };
-  /** Returns a part of a file of a message: from `offset` to the end, at most one mebibyte. */
+  /** Returns up to 1 MiB of an attachment, starting at `offset`. */
   read_file: {
     params: {
-      /** The message: its number in `history`, which is `local` in JSON. */
+      /** The message number, as shown by `history` (`local` in JSON). */
       message: number;
-      /** The number of the file in the message [default: 1]. */
+      /** The file's number within the message [default: 1]. */
       file?: number | null;
-      /** Position in the file, bytes [default: 0]. */
+      /** The position in the file, in bytes [default: 0]. */
       offset?: number | null;
-      /** Returns the small picture of the file instead, which came with the message. */
+      /** Returns the thumbnail that came with the message, instead of the file. */
       preview?: boolean | null;
-      /** How long to try to reach the relay, milliseconds. */
+      /** How long to keep trying to reach the relay, in milliseconds. */
       timeout_ms?: number | null;
     };
     result: Lines['file-part'] & {
       warnings: Warning[];
     };
   };
-  /** Asks the others in the conversation to upload a file again that no relay has any more. */
+  /** Asks the other people in the chat to upload a file again, when it is no longer stored on any relay. */
   request_file: {
     params: {
-      /** The message: its number in `history`, which is `local` in JSON. */
+      /** The message number, as shown by `history` (`local` in JSON). */
       message: number;
-      /** The number of the file in the message [default: 1]. */
+      /** The file's number within the message [default: 1]. */
       file?: number | null;
-      /** How long to try to reach the relay, milliseconds. */
+      /** How long to keep trying to reach the relay, in milliseconds. */
       timeout_ms?: number | null;
     };
     result: {
@@ -137,16 +137,16 @@ export interface Methods {
   /** Replies to a message. */
   reply: {
     params: {
-      /** The message: its number in `history`, which is `local` in JSON. */
+      /** The message number, as shown by `history` (`local` in JSON). */
       message: number;
       /**
-       * Files that belong to the reply. On the command line, each has a --file of its own. `send` has more options
-       * for them.
+       * The files to attach. On the command line, repeat --file for each file. `send` has more options for
+       * attachments.
        */
       files?: string[] | null;
-      /** The reply. With files, it is their caption. */
+      /** The text of the reply. If you attach files, this is their caption. */
       text?: string | null;
-      /** How long to try to reach the relay, milliseconds. */
+      /** How long to keep trying to reach the relay, in milliseconds. */
       timeout_ms?: number | null;
     };
     result: {
@@ -158,13 +158,13 @@ export interface Methods {
   /** Reacts to a message, or removes reactions. */
   react: {
     params: {
-      /** The message: its number in `history`, which is `local` in JSON. */
+      /** The message number, as shown by `history` (`local` in JSON). */
       message: number;
-      /** An emoji. The command line also takes its name, such as heart. */
+      /** An emoji. On the command line you can also use its name, such as heart. */
       reaction?: string | null;
-      /** Removes the reaction; without one, all of yours to this message. */
+      /** Removes this reaction. If no emoji is given, removes all your reactions to the message. */
       take_back?: boolean | null;
-      /** How long to try to reach the relay, milliseconds. */
+      /** How long to keep trying to reach the relay, in milliseconds. */
       timeout_ms?: number | null;
     };
     result: {
@@ -173,14 +173,14 @@ export interface Methods {
       warnings: Warning[];
     };
   };
-  /** Changes the text of a message of yours, for everybody. */
+  /** Edits a message that you sent, for everyone. */
   edit: {
     params: {
-      /** The message: its number in `history`, which is `local` in JSON. */
+      /** The message number, as shown by `history` (`local` in JSON). */
       message: number;
       /** The new text. */
       text: string;
-      /** How long to try to reach the relay, milliseconds. */
+      /** How long to keep trying to reach the relay, in milliseconds. */
       timeout_ms?: number | null;
     };
     result: {
@@ -189,14 +189,14 @@ export interface Methods {
       warnings: Warning[];
     };
   };
-  /** Deletes a message for everybody, or only here. */
+  /** Deletes a message for everyone, or only on this device. */
   delete: {
     params: {
-      /** The message: its number in `history`, which is `local` in JSON. */
+      /** The message number, as shown by `history` (`local` in JSON). */
       message: number;
-      /** Only from this vault: nobody is told, and the others keep it. */
+      /** Deletes the message only on this device. Other people keep it and are not notified. */
       here?: boolean | null;
-      /** How long to try to reach the relay, milliseconds. */
+      /** How long to keep trying to reach the relay, in milliseconds. */
       timeout_ms?: number | null;
     };
     result: {
@@ -205,16 +205,16 @@ export interface Methods {
       warnings: Warning[];
     };
   };
-  /** Forwards a message with its files. */
+  /** Forwards a message with its attachments. */
   forward: {
     params: {
-      /** The message: its number in `history`, which is `local` in JSON. */
+      /** The message number, as shown by `history` (`local` in JSON). */
       message: number;
-      /** Recipient: a person, a room (name, id, or the beginning of the id), or a broadcast list. */
+      /** The recipient: a person, a group (name, id or id prefix), or a broadcast list. */
       to: string;
-      /** Only this file, without the caption: 1 for the first one. */
+      /** Forwards only the attachment with this number, counting from 1, without the caption. */
       file?: number | null;
-      /** How long to try to reach the relay, milliseconds. */
+      /** How long to keep trying to reach the relay, in milliseconds. */
       timeout_ms?: number | null;
     };
     result: {
@@ -223,12 +223,12 @@ export interface Methods {
       warnings: Warning[];
     };
   };
-  /** Sends a failed message again, with its files, or finishes an interrupted upload. */
+  /** Resends a failed message with its attachments, or finishes an interrupted upload. */
   retry: {
     params: {
-      /** The message: its number in `history`, which is `local` in JSON. */
+      /** The message number, as shown by `history` (`local` in JSON). */
       message: number;
-      /** How long to try to reach the relay, milliseconds. */
+      /** How long to keep trying to reach the relay, in milliseconds. */
       timeout_ms?: number | null;
     };
     result: {
@@ -237,14 +237,14 @@ export interface Methods {
       warnings: Warning[];
     };
   };
-  /** Pins a message for everybody. */
+  /** Pins a message for everyone in the chat. */
   pin: {
     params: {
-      /** The message: its number in `history`, which is `local` in JSON. */
+      /** The message number, as shown by `history` (`local` in JSON). */
       message: number;
       /** Removes the pin. */
       off?: boolean | null;
-      /** How long to try to reach the relay, milliseconds. */
+      /** How long to keep trying to reach the relay, in milliseconds. */
       timeout_ms?: number | null;
     };
     result: {
@@ -253,30 +253,30 @@ export interface Methods {
       warnings: Warning[];
     };
   };
-  /** Marks a message for yourself. */
+  /** Stars a message. Only you can see the star. */
   star: {
     params: {
-      /** The message: its number in `history`, which is `local` in JSON. */
+      /** The message number, as shown by `history` (`local` in JSON). */
       message: number;
       /** Removes the star. */
       off?: boolean | null;
-      /** How long to try to reach the relay, milliseconds. */
+      /** How long to keep trying to reach the relay, in milliseconds. */
       timeout_ms?: number | null;
     };
     result: Lines['message'] & {
       warnings: Warning[];
     };
   };
-  /** Votes in a poll. Another vote replaces the one before. */
+  /** Votes in a poll. Voting again replaces your previous vote. */
   vote: {
     params: {
-      /** The poll: its number in `history`, which is `local` in JSON. */
+      /** The poll's message number, as shown by `history` (`local` in JSON). */
       message: number;
       /** The number of the answer. */
       option?: number | null;
       /** Removes your vote. */
       take_back?: boolean | null;
-      /** How long to try to reach the relay, milliseconds. */
+      /** How long to keep trying to reach the relay, in milliseconds. */
       timeout_ms?: number | null;
     };
     result: {
@@ -290,9 +290,9 @@ export interface Methods {
     params: {
       /** Maximum number of messages: 100 by default, at most 1000. */
       limit?: number | null;
-      /** Shows what the vault holds without asking the relay first. */
+      /** Uses only the data on this device, without contacting the relay. */
       offline?: boolean | null;
-      /** How long to try to reach the relay, milliseconds. */
+      /** How long to keep trying to reach the relay, in milliseconds. */
       timeout_ms?: number | null;
     };
     result: {
@@ -304,23 +304,23 @@ export interface Methods {
   /** Marks messages as read. */
   mark_read: {
     params: {
-      /** The `local` of each message. */
+      /** The message numbers (`local`). */
       locals: number[];
-      /** How long to try to reach the relay, milliseconds. */
+      /** How long to keep trying to reach the relay, in milliseconds. */
       timeout_ms?: number | null;
     };
     result: {
       warnings: Warning[];
     };
   };
-  /** Lists the rooms: pinned ones first, then the last used. */
+  /** Lists your direct chats and groups: pinned ones first, then the most recently used. */
   rooms: {
     params: {
-      /** Shows what the vault holds without asking the relay first. */
+      /** Uses only the data on this device, without contacting the relay. */
       offline?: boolean | null;
-      /** Leaves out this many rooms, which an earlier page had. */
+      /** Skips this many rooms, for paging. */
       skip?: number | null;
-      /** How long to try to reach the relay, milliseconds. */
+      /** How long to keep trying to reach the relay, in milliseconds. */
       timeout_ms?: number | null;
     };
     result: {
@@ -329,16 +329,16 @@ export interface Methods {
       warnings: Warning[];
     };
   };
-  /** Lists the chats: groups, people, your notes, and what waits for you in each. */
+  /** Lists your groups, direct chats and notes to self, and what is new in each. */
   chats: {
     params: {
-      /** Shows what the vault holds without asking the relay first. */
+      /** Uses only the data on this device, without contacting the relay. */
       offline?: boolean | null;
-      /** Only these chats, each named by its `key` or by the id of one of its rooms. */
+      /** Only these chats. Identify each chat by its `key` or by the id of one of its rooms. */
       only?: string[] | null;
-      /** Leaves out this many chats, which an earlier page had. */
+      /** Skips this many chats, for paging. */
       skip?: number | null;
-      /** How long to try to reach the relay, milliseconds. */
+      /** How long to keep trying to reach the relay, in milliseconds. */
       timeout_ms?: number | null;
     };
     result: {
@@ -347,35 +347,38 @@ export interface Methods {
       warnings: Warning[];
     };
   };
-  /** Shows the last messages of a conversation, oldest first. */
+  /** Shows the latest messages in a chat, oldest first. */
   history: {
     params: {
-      /** The conversation: a person, or a room (name, id, or the beginning of the id). */
+      /** The chat: a person, or a group's name, id or id prefix. */
       with: string;
-      /** Only messages after this one. With a limit, the first of them, unless `before` is given too. */
+      /**
+       * Only messages after the message with this number. With a limit, the earliest of these are shown, unless
+       * `before` is also given.
+       */
       after?: number | null;
-      /** Only messages before this one: its number, which is `local` in JSON. */
+      /** Only messages before the message with this number (`local` in JSON). */
       before?: number | null;
-      /** As `after`, but with this message itself. */
+      /** Like `after`, but includes the message with this number. */
       from?: number | null;
-      /** Maximum number of messages: the last ones [JSON-RPC: 100 by default, at most 1000]. */
+      /** Shows at most this many messages, counting back from the newest [JSON-RPC: 100 by default, at most 1000]. */
       limit?: number | null;
       /**
-       * Whether the timers of the messages start [default: true]. With `false`, call `mark_read` when a person has
-       * seen them.
+       * Whether to start the timers of disappearing messages [default: true]. If `false`, call `mark_read` once the
+       * user has seen the messages.
        */
       mark_read?: boolean | null;
-      /** Shows what the vault holds without asking the relay first. */
+      /** Uses only the data on this device, without contacting the relay. */
       offline?: boolean | null;
       /** Only pinned messages. */
       pinned?: boolean | null;
-      /** Returns small pictures of files, too. */
+      /** Also returns thumbnails of attachments. */
       previews?: boolean | null;
-      /** Only messages since this day, such as 2026-11-20. With a limit, the first of them. */
+      /** Only messages from this date on, such as 2026-11-20. With a limit, the earliest of these are shown. */
       since?: number | null;
       /** Only messages that you marked with `star`. */
       starred?: boolean | null;
-      /** How long to try to reach the relay, milliseconds. */
+      /** How long to keep trying to reach the relay, in milliseconds. */
       timeout_ms?: number | null;
     };
     result: {
@@ -384,12 +387,12 @@ export interface Methods {
       warnings: Warning[];
     };
   };
-  /** Shows the thread of a message: its first message and all replies, also those to replies. */
+  /** Shows the thread that a message belongs to: the first message and all replies, including replies to replies. */
   thread: {
     params: {
-      /** Any message of the thread: its number in `history`, which is `local` in JSON. */
+      /** The number of any message in the thread, as shown by `history` (`local` in JSON). */
       message: number;
-      /** How long to try to reach the relay, milliseconds. */
+      /** How long to keep trying to reach the relay, in milliseconds. */
       timeout_ms?: number | null;
     };
     result: {
@@ -401,24 +404,24 @@ export interface Methods {
   /** Searches the text of all messages, newest first. */
   search: {
     params: {
-      /** Words or parts of words. Words between quotation marks stay together. */
+      /** The words or parts of words to find. Put words in double quotes to search for an exact phrase. */
       text: string;
-      /** Only messages after this one. If there are more than the limit, those that follow it directly. */
+      /** Only messages after the message with this number. If there are more than the limit, the earliest are shown. */
       after?: number | null;
-      /** Only messages before this one: its number, which is `local` in JSON. */
+      /** Only messages before the message with this number (`local` in JSON). */
       before?: number | null;
-      /** Maximum number of messages: the newest ones [JSON-RPC: 100 by default]. */
+      /** Shows at most this many messages, counting back from the newest [JSON-RPC: 100 by default]. */
       limit?: number | null;
       /**
-       * Only messages sent on this day or later, such as 2026-11-20 or 2026-11-20T11:35 by your clock;
-       * 2026-11-20T11:35Z is UTC [JSON-RPC: milliseconds since 1970].
+       * Only messages sent on or after this date, such as 2026-11-20, 2026-11-20T11:35 (local time) or
+       * 2026-11-20T11:35Z (UTC) [JSON-RPC: milliseconds since 1970].
        */
       since?: number | null;
-      /** Only messages sent before this day. */
+      /** Only messages sent before this date. */
       until?: number | null;
-      /** Only in this conversation: a person, or a room (name, id, or the beginning of the id). */
+      /** Searches only this chat: a person, or a group's name, id or id prefix. */
       with?: string | null;
-      /** How long to try to reach the relay, milliseconds. */
+      /** How long to keep trying to reach the relay, in milliseconds. */
       timeout_ms?: number | null;
     };
     result: {
@@ -429,30 +432,30 @@ export interface Methods {
       warnings: Warning[];
     };
   };
-  /** Shows who has received and read a message of yours. */
+  /** Shows who has received and read a message that you sent. */
   receipts: {
     params: {
-      /** The message: its number in `history`, which is `local` in JSON. */
+      /** The message number, as shown by `history` (`local` in JSON). */
       message: number;
-      /** Shows what the vault holds without asking the relay first. */
+      /** Uses only the data on this device, without contacting the relay. */
       offline?: boolean | null;
-      /** Waits until everybody has it, at most until the timeout. */
+      /** Waits until everyone has received the message, or until the timeout. */
       wait?: boolean | null;
-      /** How long to try to reach the relay, milliseconds. */
+      /** How long to keep trying to reach the relay, in milliseconds. */
       timeout_ms?: number | null;
     };
     result: Lines['receipts'] & {
       warnings: Warning[];
     };
   };
-  /** Writes all messages as JSON lines, or as a page for people. */
+  /** Exports all messages as JSON lines or as an HTML page. */
   export: {
     params: {
-      /** Only messages after this one: its `local`. */
+      /** Only messages after the message with this number (`local`). */
       after?: number | null;
       /** Maximum number of messages: 100 by default, at most 1000. */
       limit?: number | null;
-      /** How long to try to reach the relay, milliseconds. */
+      /** How long to keep trying to reach the relay, in milliseconds. */
       timeout_ms?: number | null;
     };
     result: {
@@ -461,63 +464,63 @@ export interface Methods {
       warnings: Warning[];
     };
   };
-  /** Imports chats from WhatsApp, Telegram, Signal, Element or Slack, or the JSON lines of `export`. */
+  /** Imports chats from WhatsApp, Telegram, Signal, Element or Slack, or a JSON file created by `export`. */
   import: {
     params: {
-      /** The export: a file, a zip or a folder. */
+      /** The export: a file, a zip archive or a folder. */
       file: string;
-      /** The order in dates that can be read in several ways: `day-first`, `month-first` or `year-first`. */
+      /** How to read ambiguous dates: `day-first`, `month-first` or `year-first`. */
       dates?: string | null;
       /**
-       * The contact or group that continues the chat. For one of several chats, put its number and `=` in front;
-       * with nothing after that, the chat stands alone.
+       * The contact or group to import the chat into. If the export has several chats, put the chat's number and
+       * `=` first, as in `1=Garden`. With nothing after the `=`, the chat is imported as a separate chat.
        */
       into?: string[] | null;
-      /** Your name in the export, or `nobody`. */
+      /** Your name in the export, or `nobody` if none of its messages are yours. */
       me?: string | null;
       /** Imports only the chats with these numbers. */
       only?: number[] | null;
-      /** Skips invalid JSON lines of `export`, instead of importing nothing. */
+      /** Skips invalid lines in a file created by `export`. By default, nothing is imported if a line is invalid. */
       skip_bad?: boolean | null;
-      /** The zone of times that name none, such as Europe/Berlin. The default is that of this machine. */
+      /** The time zone for timestamps that have none, such as Europe/Berlin [default: this machine's time zone]. */
       zone?: string | null;
-      /** How long to try to reach the relay, milliseconds. */
+      /** How long to keep trying to reach the relay, in milliseconds. */
       timeout_ms?: number | null;
     };
     result: Lines['imported'] & {
       warnings: Warning[];
     };
   };
-  /** Returns what an export of another program contains. */
+  /** Returns a summary of an export from another messenger. */
   import_preview: {
     params: {
-      /** The export: a file, a zip or a folder. */
+      /** The export: a file, a zip archive or a folder. */
       file: string;
-      /** As for `import`. */
+      /** See the parameter of the same name of `import`. */
       dates?: string | null;
-      /** As for `import`. */
+      /** See the parameter of the same name of `import`. */
       zone?: string | null;
-      /** How long to try to reach the relay, milliseconds. */
+      /** How long to keep trying to reach the relay, in milliseconds. */
       timeout_ms?: number | null;
     };
     result: Lines['import-preview'] & {
       warnings: Warning[];
     };
   };
-  /** Stops the running import from another program. What it has stored stays. */
+  /** Cancels the running import from another messenger. Messages that were already imported are kept. */
   import_cancel: {
     params: {
-      /** How long to try to reach the relay, milliseconds. */
+      /** How long to keep trying to reach the relay, in milliseconds. */
       timeout_ms?: number | null;
     };
     result: {
       warnings: Warning[];
     };
   };
-  /** Lists the imports from other programs. */
+  /** Lists your imports from other messengers. */
   imports_list: {
     params: {
-      /** How long to try to reach the relay, milliseconds. */
+      /** How long to keep trying to reach the relay, in milliseconds. */
       timeout_ms?: number | null;
     };
     result: {
@@ -526,12 +529,12 @@ export interface Methods {
       warnings: Warning[];
     };
   };
-  /** Deletes the messages and files that an import has added, on all your devices. */
+  /** Deletes the messages and files that an import added, on all your devices. */
   imports_remove: {
     params: {
-      /** The id of the import. */
+      /** The import's id, as shown by `imports list`. */
       import: string;
-      /** How long to try to reach the relay, milliseconds. */
+      /** How long to keep trying to reach the relay, in milliseconds. */
       timeout_ms?: number | null;
     };
     result: Lines['import-removed'] & {
@@ -539,30 +542,30 @@ export interface Methods {
     };
   };
   /**
-   * Returns or stores a value of your program. It is encrypted like the rest of the vault, and reaches neither
-   * other devices nor backups.
+   * Reads or stores a named value for your program. The value is encrypted like the rest of the vault, and is not
+   * copied to other devices or backups.
    */
   local_value: {
     params: {
-      /** Its name. All programs share the names, so begin it with the name of yours. */
+      /** The name of the value. All programs share one namespace, so start it with your program's name. */
       name: string;
-      /** The new value. An empty one deletes it. */
+      /** The new value. An empty string deletes the value. */
       value?: string | null;
-      /** How long to try to reach the relay, milliseconds. */
+      /** How long to keep trying to reach the relay, in milliseconds. */
       timeout_ms?: number | null;
     };
     result: Lines['local-value'] & {
       warnings: Warning[];
     };
   };
-  /** Shows the others of a conversation that you are typing. */
+  /** Shows a typing indicator to the other people in a chat. */
   typing: {
     params: {
-      /** The conversation: a person, or a room (name, id, or the beginning of the id). */
+      /** The chat: a person, or a group's name, id or id prefix. */
       with: string;
-      /** Ends it before the 5 seconds are over. */
+      /** Removes the indicator before the 5 seconds are over. */
       stop?: boolean | null;
-      /** How long to try to reach the relay, milliseconds. */
+      /** How long to keep trying to reach the relay, in milliseconds. */
       timeout_ms?: number | null;
     };
     result: {
@@ -572,13 +575,13 @@ export interface Methods {
   /** Sends a poll: a question with numbered answers. */
   poll: {
     params: {
-      /** Recipient: a person, a room (name, id, or the beginning of the id), or a broadcast list. */
+      /** The recipient: a person, a group (name, id or id prefix), or a broadcast list. */
       to: string;
       /** The question. */
       question: string;
-      /** The answers, 2 to 20. */
+      /** The possible answers (2 to 20). */
       options: string[];
-      /** How long to try to reach the relay, milliseconds. */
+      /** How long to keep trying to reach the relay, in milliseconds. */
       timeout_ms?: number | null;
     };
     result: {
@@ -587,236 +590,242 @@ export interface Methods {
       warnings: Warning[];
     };
   };
-  /** Shows or sets how long messages stay after they are read, for everybody. */
+  /** Shows or sets the timer for disappearing messages in a chat. */
   disappear: {
     params: {
-      /** The conversation: a person, or a room (name, id, or the beginning of the id). */
+      /** The chat: a person, or a group's name, id or id prefix. */
       with: string;
-      /** A duration such as 30s, 5m, 12h, 7d or 4w, or `off`. Without it the setting is shown. */
+      /** A duration such as 30s, 5m, 12h, 7d or 4w, or `off`. If omitted, shows the current setting. */
       after?: string | null;
-      /** How long to try to reach the relay, milliseconds. */
+      /** How long to keep trying to reach the relay, in milliseconds. */
       timeout_ms?: number | null;
     };
     result: Lines['disappear'] & {
       warnings: Warning[];
     };
   };
-  /** Shows or stores an unfinished text. */
+  /** Shows or saves a chat's draft. */
   draft: {
     params: {
-      /** The conversation: a person, or a room (name, id, or the beginning of the id). */
+      /** The chat: a person, or a group's name, id or id prefix. */
       with: string;
-      /** The message that the draft answers: its number in `history`. A text without it answers none. */
+      /**
+       * The number of the message that the draft replies to, as shown by `history`. If you save a text without
+       * this, the draft is not a reply.
+       */
       reply_to?: number | null;
-      /** The draft. An empty text deletes it; without a text it is shown. */
+      /** The text of the draft. An empty text deletes the draft. If omitted, shows the current draft. */
       text?: string | null;
-      /** How long to try to reach the relay, milliseconds. */
+      /** How long to keep trying to reach the relay, in milliseconds. */
       timeout_ms?: number | null;
     };
     result: Lines['draft'] & {
       warnings: Warning[];
     };
   };
-  /** Stops showing a conversation's messages as they arrive. */
+  /** Mutes a chat, so that its messages are not shown as they arrive. */
   mute: {
     params: {
-      /** The conversation: a person, or a room (name, id, or the beginning of the id). */
+      /** The chat: a person, or a group's name, id or id prefix. */
       with: string;
-      /** A duration such as 8h or 1w, or `off`. Without it the conversation is muted until you end it. */
+      /** A duration such as 8h or 1w, or `off` to unmute. If omitted, the chat stays muted until you unmute it. */
       until?: string | null;
-      /** How long to try to reach the relay, milliseconds. */
+      /** How long to keep trying to reach the relay, in milliseconds. */
       timeout_ms?: number | null;
     };
     result: (Lines['room'] | object) & {
       warnings: Warning[];
     };
   };
-  /** Pins a chat to the top of the list. */
+  /** Pins a chat to the top of the chat list. */
   pin_chat: {
     params: {
-      /** The conversation: a person, or a room (name, id, or the beginning of the id). */
+      /** The chat: a person, or a group's name, id or id prefix. */
       with: string;
       /** Removes the pin. */
       off?: boolean | null;
-      /** How long to try to reach the relay, milliseconds. */
+      /** How long to keep trying to reach the relay, in milliseconds. */
       timeout_ms?: number | null;
     };
     result: (Lines['chat'] | object) & {
       warnings: Warning[];
     };
   };
-  /** Archives a conversation: it is listed after the others. */
+  /** Archives a chat, which moves it to the end of the chat list. */
   archive: {
     params: {
-      /** The conversation: a person, or a room (name, id, or the beginning of the id). */
+      /** The chat: a person, or a group's name, id or id prefix. */
       with: string;
-      /** Removes it from the archive. */
+      /** Takes the chat out of the archive. */
       off?: boolean | null;
-      /** How long to try to reach the relay, milliseconds. */
+      /** How long to keep trying to reach the relay, in milliseconds. */
       timeout_ms?: number | null;
     };
     result: (Lines['room'] | object) & {
       warnings: Warning[];
     };
   };
-  /** Marks a conversation as unread. */
+  /** Marks a chat as unread. */
   unread: {
     params: {
-      /** The conversation: a person, or a room (name, id, or the beginning of the id). */
+      /** The chat: a person, or a group's name, id or id prefix. */
       with: string;
-      /** Removes the mark. */
+      /** Removes the unread mark. */
       off?: boolean | null;
-      /** How long to try to reach the relay, milliseconds. */
+      /** How long to keep trying to reach the relay, in milliseconds. */
       timeout_ms?: number | null;
     };
     result: (Lines['room'] | object) & {
       warnings: Warning[];
     };
   };
-  /** Deletes all messages and files of a chat, on all your devices. */
+  /** Deletes all messages and files in a chat, on all your devices. */
   clear: {
     params: {
-      /** The conversation: a person, or a room (name, id, or the beginning of the id). */
+      /** The chat: a person, or a group's name, id or id prefix. */
       with: string;
-      /** Also removes it from the list, until its next message. A group must be left first. */
+      /** Also removes the chat from the chat list until its next message. To remove a group, leave it first. */
       remove?: boolean | null;
-      /** How long to try to reach the relay, milliseconds. */
+      /** How long to keep trying to reach the relay, in milliseconds. */
       timeout_ms?: number | null;
     };
     result: Lines['cleared'] & {
       warnings: Warning[];
     };
   };
-  /** Asks whether an address exists. Its owner is not notified. */
+  /** Checks whether an address exists. Its owner is not notified. */
   lookup: {
     params: {
       /** The address. */
       alias: Alias;
-      /** How long to try to reach the relay, milliseconds. */
+      /** How long to keep trying to reach the relay, in milliseconds. */
       timeout_ms?: number | null;
     };
     result: Lines['lookup'] & {
       warnings: Warning[];
     };
   };
-  /** Shows or sets after how many days a conversation's messages are deleted from this vault. */
+  /** Shows or sets how many days this device keeps a chat's messages. */
   retention: {
     params: {
-      /** The conversation: a person, or a room (name, id, or the beginning of the id). */
+      /** The chat: a person, or a group's name, id or id prefix. */
       with: string;
-      /** A number of days, or `off`. Without it the setting is shown. */
+      /** A number of days, or `off`. If omitted, shows the current setting. */
       keep?: number | 'off' | null;
-      /** How long to try to reach the relay, milliseconds. */
+      /** How long to keep trying to reach the relay, in milliseconds. */
       timeout_ms?: number | null;
     };
     result: Lines['retention'] & {
       warnings: Warning[];
     };
   };
-  /** Shows or sets what others may know of you: receipts, typing, last seen. */
+  /** Shows or changes your privacy settings, such as read receipts, typing indicators and last seen. */
   privacy: {
     params: {
-      /** Whether colleagues reach you without a request, where your relay offers that. */
+      /** Whether colleagues can message you without a message request, if your relay supports this. */
       colleagues?: boolean | null;
-      /** Whether contacts see when you were connected last. */
+      /** Whether your contacts can see when you were last online. */
       last_seen?: boolean | null;
       /**
-       * Whether links that you send get a preview. Your device then loads their pages, whose servers see its
-       * address.
+       * Whether links that you send get a preview. To create a preview, your device loads the linked page, so the
+       * website sees your IP address.
        */
       link_previews?: boolean | null;
-      /** Whether others see which messages you have received and read. */
+      /** Whether others can see which messages you have received and read. */
       receipts?: boolean | null;
-      /** First removes the settings of the conversation, so that the general ones apply. */
+      /** First removes the chat's own settings, so that your general settings apply. */
       reset?: boolean | null;
-      /** Whether others see that you are typing. */
+      /** Whether others can see that you are typing. */
       typing?: boolean | null;
       /**
-       * Only in this conversation: a person, or a room (name, id, or the beginning of the id) [default: in all
-       * others].
+       * The chat that the settings apply to: a person, or a group's name, id or id prefix [default: all chats
+       * without their own settings].
        */
       with?: string | null;
-      /** How long to try to reach the relay, milliseconds. */
+      /** How long to keep trying to reach the relay, in milliseconds. */
       timeout_ms?: number | null;
     };
     result: Lines['privacy'] & {
       warnings: Warning[];
     };
   };
-  /** Shows or saves the picture of a person or a room, in its full size. */
+  /** Shows or saves the full-size picture of a person or a group. */
   picture: {
     params: {
-      /** Does not fetch new messages first, which may bring a newer picture. */
+      /** Does not check for new messages first, so the picture may be out of date. */
       offline?: boolean | null;
-      /** Saves it in this folder, or as this new file. */
+      /** Saves the picture in this folder, or as a new file with this name. */
       to?: string | null;
-      /** A person, or a room (name, id, or the beginning of the id) [default: you]. */
+      /** A person, or a group's name, id or id prefix [default: you]. */
       with?: string | null;
-      /** How long to try to reach the relay, milliseconds. */
+      /** How long to keep trying to reach the relay, in milliseconds. */
       timeout_ms?: number | null;
     };
     result: Lines['picture'] & {
       warnings: Warning[];
     };
   };
-  /** Shows the alias, account and device of this profile. */
+  /** Shows the address, account and device of this profile. */
   whoami: {
     params: {
-      /** How long to try to reach the relay, milliseconds. */
+      /** How long to keep trying to reach the relay, in milliseconds. */
       timeout_ms?: number | null;
     };
     result: Lines['identity'] & {
       warnings: Warning[];
     };
   };
-  /** Returns your contact link. Whoever uses it in place of your alias cannot be led to another account. */
+  /**
+   * Returns your contact link. People who use it instead of your address are sure to reach your account, and not an
+   * impostor's.
+   */
   contact_link: {
     params: {
-      /** How long to try to reach the relay, milliseconds. */
+      /** How long to keep trying to reach the relay, in milliseconds. */
       timeout_ms?: number | null;
     };
     result: Lines['contact-link'] & {
       warnings: Warning[];
     };
   };
-  /** Shows which relays learn what about you, and open warnings. It reads only the vault. */
+  /** Shows what each relay can learn about you, and any unresolved warnings. Uses only the data on this device. */
   audit: {
     params: {
-      /** One conversation: a person, or a room (name, id, or the beginning of the id) [default: all]. */
+      /** Only this chat: a person, or a group's name, id or id prefix [default: all chats]. */
       with?: string | null;
-      /** How long to try to reach the relay, milliseconds. */
+      /** How long to keep trying to reach the relay, in milliseconds. */
       timeout_ms?: number | null;
     };
     result: Lines['audit'] & {
       warnings: Warning[];
     };
   };
-  /** Finds colleagues, teams or listed groups in the directory of your organisation. */
+  /** Searches your organisation's directory for colleagues, teams or listed groups. */
   directory: {
     params: {
-      /** Continues at the position that the previous page has named. */
+      /** Shows the next page, starting at the position that the previous page returned. */
       after?: string | null;
-      /** The domain of a partner, whose directory is searched. */
+      /** Searches the directory of the partner organisation with this domain. */
       at?: string | null;
-      /** Finds groups that you can join. */
+      /** Searches for groups that you can join. */
       groups?: boolean | null;
-      /** Finds teams. */
+      /** Searches for teams. */
       teams?: boolean | null;
-      /** Each must begin a word of the name [default: all entries]. */
+      /** The search terms. Each term must match the start of a word in the name [default: all entries]. */
       words?: string[] | null;
-      /** How long to try to reach the relay, milliseconds. */
+      /** How long to keep trying to reach the relay, in milliseconds. */
       timeout_ms?: number | null;
     };
     result: Lines['directory'] & {
       warnings: Warning[];
     };
   };
-  /** Lists who asks to talk. What they wrote is shown after you accept them. */
+  /** Lists message requests. You see the senders' messages after you accept them. */
   requests: {
     params: {
-      /** Shows what the vault holds without asking the relay first. */
+      /** Uses only the data on this device, without contacting the relay. */
       offline?: boolean | null;
-      /** How long to try to reach the relay, milliseconds. */
+      /** How long to keep trying to reach the relay, in milliseconds. */
       timeout_ms?: number | null;
     };
     result: {
@@ -825,38 +834,38 @@ export interface Methods {
       warnings: Warning[];
     };
   };
-  /** Accepts somebody who asks to talk. */
+  /** Accepts a message request. */
   accept: {
     params: {
-      /** The person. */
+      /** The person's address. */
       alias: Alias;
-      /** How long to try to reach the relay, milliseconds. */
+      /** How long to keep trying to reach the relay, in milliseconds. */
       timeout_ms?: number | null;
     };
     result: Lines['contact'] & {
       warnings: Warning[];
     };
   };
-  /** Blocks somebody. They do not see that. */
+  /** Blocks someone. They are not notified. */
   block: {
     params: {
-      /** The person. */
+      /** The person's address. */
       alias: Alias;
-      /** How long to try to reach the relay, milliseconds. */
+      /** How long to keep trying to reach the relay, in milliseconds. */
       timeout_ms?: number | null;
     };
     result: Lines['contact'] & {
       warnings: Warning[];
     };
   };
-  /** Rejects the requests of one person, or all. */
+  /** Rejects one person's message requests, or all requests. */
   reject: {
     params: {
-      /** The person. */
+      /** The person's address. */
       alias?: Alias | null;
-      /** Rejects everybody who asks to talk. */
+      /** Rejects all message requests. */
       all?: boolean | null;
-      /** How long to try to reach the relay, milliseconds. */
+      /** How long to keep trying to reach the relay, in milliseconds. */
       timeout_ms?: number | null;
     };
     result: {
@@ -865,46 +874,49 @@ export interface Methods {
       warnings: Warning[];
     };
   };
-  /** Writes a report about somebody, and sends it to the operator of your relay with --send. */
+  /** Creates an abuse report about someone. With --send, sends it to your relay's administrator. */
   report: {
     params: {
-      /** The person. */
+      /** The person's address. */
       alias: Alias;
-      /** Messages of theirs to show, by number; the option may be repeated [default: the last 10]. */
+      /**
+       * The number of one of their messages to include. Repeat the option to include several [default: the last
+       * 10].
+       */
       messages?: number[] | null;
-      /** Sends the report to the operator of your relay. */
+      /** Sends the report to your relay's administrator. */
       send?: boolean | null;
-      /** The reason. */
+      /** The reason for the report. */
       why?: string | null;
-      /** How long to try to reach the relay, milliseconds. */
+      /** How long to keep trying to reach the relay, in milliseconds. */
       timeout_ms?: number | null;
     };
     result: Lines['report'] & {
       warnings: Warning[];
     };
   };
-  /** Shows the safety number to compare with somebody. */
+  /** Shows the safety number to compare with a contact. */
   verify: {
     params: {
-      /** The person. */
+      /** The person's address. */
       alias: Alias;
-      /** Records that you have compared the number with theirs, and that the two are the same. */
+      /** Records that you have compared the safety number with theirs, and that the numbers match. */
       same?: boolean | null;
-      /** How long to try to reach the relay, milliseconds. */
+      /** How long to keep trying to reach the relay, in milliseconds. */
       timeout_ms?: number | null;
     };
     result: Lines['safety-number'] & {
       warnings: Warning[];
     };
   };
-  /** Shows when contacts were connected last. */
+  /** Shows when your contacts were last online. */
   presence: {
     params: {
-      /** The person [default: all contacts]. */
+      /** The person's address [default: all contacts]. */
       alias?: Alias | null;
-      /** Shows what the vault holds without asking the relay first. */
+      /** Uses only the data on this device, without contacting the relay. */
       offline?: boolean | null;
-      /** How long to try to reach the relay, milliseconds. */
+      /** How long to keep trying to reach the relay, in milliseconds. */
       timeout_ms?: number | null;
     };
     result: {
@@ -913,10 +925,10 @@ export interface Methods {
       warnings: Warning[];
     };
   };
-  /** Lists who may write to you, with your names and notes for them. */
+  /** Lists your contacts (the people who may message you), with your names and notes for them. */
   contact_list: {
     params: {
-      /** How long to try to reach the relay, milliseconds. */
+      /** How long to keep trying to reach the relay, in milliseconds. */
       timeout_ms?: number | null;
     };
     result: {
@@ -925,42 +937,45 @@ export interface Methods {
       warnings: Warning[];
     };
   };
-  /** Gives somebody a name of your own. An empty one removes it. */
+  /** Sets your own name for a contact. An empty name removes it. */
   contact_name: {
     params: {
-      /** The person. */
+      /** The person's address. */
       alias: Alias;
       /** Your name for them. */
       name: string;
-      /** How long to try to reach the relay, milliseconds. */
+      /** How long to keep trying to reach the relay, in milliseconds. */
       timeout_ms?: number | null;
     };
     result: Lines['person'] & {
       warnings: Warning[];
     };
   };
-  /** Stores a note about somebody. An empty one removes it. */
+  /** Saves a private note about a contact. An empty note removes it. */
   contact_note: {
     params: {
-      /** The person. */
+      /** The person's address. */
       alias: Alias;
       /** The note. */
       note: string;
-      /** How long to try to reach the relay, milliseconds. */
+      /** How long to keep trying to reach the relay, in milliseconds. */
       timeout_ms?: number | null;
     };
     result: Lines['person'] & {
       warnings: Warning[];
     };
   };
-  /** Pins the account that a contact link names. So does every command in which a link stands for an alias. */
+  /**
+   * Pins the account in a contact link, so that its address cannot lead to a different account. Using a contact
+   * link in place of an address in any other command does the same.
+   */
   contact_pin: {
     params: {
-      /** The link. */
+      /** The contact link. */
       link: string;
-      /** Forgets the link, because it was wrong. */
+      /** Removes the pin, for example because the link was wrong. */
       off?: boolean | null;
-      /** How long to try to reach the relay, milliseconds. */
+      /** How long to keep trying to reach the relay, in milliseconds. */
       timeout_ms?: number | null;
     };
     result: {
@@ -968,104 +983,104 @@ export interface Methods {
     };
   };
   /**
-   * Exports the signed list of somebody's devices. With it and their 24 words they can move without a device or a
-   * relay.
+   * Exports a contact's signed device list. With this file and their recovery phrase, they can move their account
+   * even if they have lost their devices and their relay.
    */
   contact_export: {
     params: {
-      /** The person. */
+      /** The person's address. */
       alias: Alias;
-      /** How long to try to reach the relay, milliseconds. */
+      /** How long to keep trying to reach the relay, in milliseconds. */
       timeout_ms?: number | null;
     };
     result: Lines['contact-record'] & {
       warnings: Warning[];
     };
   };
-  /** Removes a contact with name and notes. When they invite you again, they have to ask. */
+  /** Removes a contact, along with your name and notes for them. Their next invitation arrives as a message request. */
   contact_remove: {
     params: {
-      /** The person. */
+      /** The person's address. */
       alias: Alias;
-      /** How long to try to reach the relay, milliseconds. */
+      /** How long to keep trying to reach the relay, in milliseconds. */
       timeout_ms?: number | null;
     };
     result: Lines['person'] & {
       warnings: Warning[];
     };
   };
-  /** Shows the profile of somebody, or your own. */
+  /** Shows your profile, or someone else's. */
   profile_show: {
     params: {
-      /** The person [default: you]. */
+      /** The person's address [default: you]. */
       alias?: Alias | null;
-      /** How long to try to reach the relay, milliseconds. */
+      /** How long to keep trying to reach the relay, in milliseconds. */
       timeout_ms?: number | null;
     };
     result: Lines['profile'] & {
       warnings: Warning[];
     };
   };
-  /** Changes your profile. Options that you leave out change nothing. */
+  /** Changes your profile. Anything that you do not specify stays as it is. */
   profile_set: {
     params: {
-      /** Your name. */
+      /** Your display name. */
       name?: string | null;
-      /** Removes the picture. */
+      /** Removes your profile picture. */
       no_picture?: boolean | null;
-      /** A picture: the bytes of a PNG, JPEG, GIF or WebP file. */
+      /** Your profile picture: the contents of a PNG, JPEG, GIF or WebP file. */
       picture?: Base64 | null;
       /** A short text about you. */
       status?: string | null;
-      /** How long to try to reach the relay, milliseconds. */
+      /** How long to keep trying to reach the relay, in milliseconds. */
       timeout_ms?: number | null;
     };
     result: Lines['profile'] & {
       warnings: Warning[];
     };
   };
-  /** Creates a group, or an announcement room. */
+  /** Creates a group or an announcement group. */
   room_create: {
     params: {
-      /** The name. */
+      /** The name of the group. */
       name: string;
-      /** Only admins and owners write in it. */
+      /** Creates an announcement group, in which only admins and owners can post. */
       announcement?: boolean | null;
-      /** The description. */
+      /** The group's description. */
       description?: string | null;
-      /** People to invite. */
+      /** The people to invite. */
       members?: Alias[] | null;
-      /** The ciphersuite; the classic one admits more devices. */
+      /** The cipher suite. `classic` allows more devices, but is not post-quantum. */
       suite?: SuiteName | null;
-      /** How long to try to reach the relay, milliseconds. */
+      /** How long to keep trying to reach the relay, in milliseconds. */
       timeout_ms?: number | null;
     };
     result: Lines['room-created'] & {
       warnings: Warning[];
     };
   };
-  /** Shows a room: its members, who may do what, and which changes wait. */
+  /** Shows a group's members, permissions and pending changes. */
   room_show: {
     params: {
-      /** The room: its name, its id, or the first 8 digits of that or more. */
+      /** The group's name, its id, or at least the first 8 digits of its id. */
       room: string;
-      /** Shows what the vault holds without asking the relay first. */
+      /** Uses only the data on this device, without contacting the relay. */
       offline?: boolean | null;
-      /** How long to try to reach the relay, milliseconds. */
+      /** How long to keep trying to reach the relay, in milliseconds. */
       timeout_ms?: number | null;
     };
     result: Lines['room-details'] & {
       warnings: Warning[];
     };
   };
-  /** Adds people to a room. */
+  /** Adds people to a group. */
   room_add: {
     params: {
-      /** The room: its name, its id, or the first 8 digits of that or more. */
+      /** The group's name, its id, or at least the first 8 digits of its id. */
       room: string;
-      /** The people. */
+      /** The people to add. */
       members: Alias[];
-      /** How long to try to reach the relay, milliseconds. */
+      /** How long to keep trying to reach the relay, in milliseconds. */
       timeout_ms?: number | null;
     };
     result: {
@@ -1074,14 +1089,14 @@ export interface Methods {
       warnings: Warning[];
     };
   };
-  /** Removes people from a room. */
+  /** Removes people from a group. */
   room_remove: {
     params: {
-      /** The room: its name, its id, or the first 8 digits of that or more. */
+      /** The group's name, its id, or at least the first 8 digits of its id. */
       room: string;
-      /** The people: an alias, or the account's id where no alias is known. */
+      /** The people to remove, each by address, or by account id if the address is unknown. */
       members: string[];
-      /** How long to try to reach the relay, milliseconds. */
+      /** How long to keep trying to reach the relay, in milliseconds. */
       timeout_ms?: number | null;
     };
     result: {
@@ -1090,28 +1105,28 @@ export interface Methods {
       warnings: Warning[];
     };
   };
-  /** Leaves a room. */
+  /** Leaves a group. */
   room_leave: {
     params: {
-      /** The room: its name, its id, or the first 8 digits of that or more. */
+      /** The group's name, its id, or at least the first 8 digits of its id. */
       room: string;
-      /** How long to try to reach the relay, milliseconds. */
+      /** How long to keep trying to reach the relay, in milliseconds. */
       timeout_ms?: number | null;
     };
     result: Lines['room-left'] & {
       warnings: Warning[];
     };
   };
-  /** Makes somebody an admin, or an owner. */
+  /** Makes a member an admin or an owner. */
   room_promote: {
     params: {
-      /** The room: its name, its id, or the first 8 digits of that or more. */
+      /** The group's name, its id, or at least the first 8 digits of its id. */
       room: string;
-      /** The person: an alias, or the account's id where no alias is known. */
+      /** The person's address, or their account id if the address is unknown. */
       member: string;
-      /** Makes them an owner. */
+      /** Makes the member an owner instead of an admin. */
       owner?: boolean | null;
-      /** How long to try to reach the relay, milliseconds. */
+      /** How long to keep trying to reach the relay, in milliseconds. */
       timeout_ms?: number | null;
     };
     result: Lines['change'] & {
@@ -1121,25 +1136,25 @@ export interface Methods {
   /** Makes an admin or owner an ordinary member. */
   room_demote: {
     params: {
-      /** The room: its name, its id, or the first 8 digits of that or more. */
+      /** The group's name, its id, or at least the first 8 digits of its id. */
       room: string;
-      /** The person: an alias, or the account's id where no alias is known. */
+      /** The person's address, or their account id if the address is unknown. */
       member: string;
-      /** How long to try to reach the relay, milliseconds. */
+      /** How long to keep trying to reach the relay, in milliseconds. */
       timeout_ms?: number | null;
     };
     result: Lines['change'] & {
       warnings: Warning[];
     };
   };
-  /** Removes somebody, who cannot be added again. */
+  /** Removes someone from a group and prevents them from being added again. */
   room_ban: {
     params: {
-      /** The room: its name, its id, or the first 8 digits of that or more. */
+      /** The group's name, its id, or at least the first 8 digits of its id. */
       room: string;
-      /** The person: an alias, or the account's id where no alias is known. */
+      /** The person's address, or their account id if the address is unknown. */
       member: string;
-      /** How long to try to reach the relay, milliseconds. */
+      /** How long to keep trying to reach the relay, in milliseconds. */
       timeout_ms?: number | null;
     };
     result: Lines['change'] & {
@@ -1149,194 +1164,206 @@ export interface Methods {
   /** Lifts a ban. */
   room_unban: {
     params: {
-      /** The room: its name, its id, or the first 8 digits of that or more. */
+      /** The group's name, its id, or at least the first 8 digits of its id. */
       room: string;
-      /** The person: an alias, or the account's id where no alias is known. */
+      /** The person's address, or their account id if the address is unknown. */
       member: string;
-      /** How long to try to reach the relay, milliseconds. */
+      /** How long to keep trying to reach the relay, in milliseconds. */
       timeout_ms?: number | null;
     };
     result: Lines['change'] & {
       warnings: Warning[];
     };
   };
-  /** Renames a room. */
+  /** Renames a group. */
   room_rename: {
     params: {
-      /** The room: its name, its id, or the first 8 digits of that or more. */
+      /** The group's name, its id, or at least the first 8 digits of its id. */
       room: string;
       /** The new name. */
       name: string;
-      /** How long to try to reach the relay, milliseconds. */
+      /** How long to keep trying to reach the relay, in milliseconds. */
       timeout_ms?: number | null;
     };
     result: Lines['room-profile'] & {
       warnings: Warning[];
     };
   };
-  /** Changes the description of a room. */
+  /** Changes a group's description. */
   room_describe: {
     params: {
-      /** The room: its name, its id, or the first 8 digits of that or more. */
+      /** The group's name, its id, or at least the first 8 digits of its id. */
       room: string;
-      /** The description. */
+      /** The new description. */
       description: string;
-      /** How long to try to reach the relay, milliseconds. */
+      /** How long to keep trying to reach the relay, in milliseconds. */
       timeout_ms?: number | null;
     };
     result: Lines['room-profile'] & {
       warnings: Warning[];
     };
   };
-  /** Changes the picture of a room, or removes it. */
+  /** Changes or removes a group's picture. */
   room_picture: {
     params: {
-      /** The room: its name, its id, or the first 8 digits of that or more. */
+      /** The group's name, its id, or at least the first 8 digits of its id. */
       room: string;
-      /** The bytes of an image file; without them the picture is removed. */
+      /** The contents of an image file. If omitted, the picture is removed. */
       picture?: Base64 | null;
-      /** How long to try to reach the relay, milliseconds. */
+      /** How long to keep trying to reach the relay, in milliseconds. */
       timeout_ms?: number | null;
     };
     result: Lines['room-profile'] & {
       warnings: Warning[];
     };
   };
-  /** Changes who may do what. Options that you leave out change nothing. */
+  /** Changes a group's permissions. Anything that you do not specify stays as it is. */
   room_policy: {
     params: {
-      /** The room: its name, its id, or the first 8 digits of that or more. */
+      /** The group's name, its id, or at least the first 8 digits of its id. */
       room: string;
       /** The lowest role that may add people. */
       add?: Role | null;
-      /** The lowest role that may change name, picture and settings. */
+      /** The lowest role that may change the group's name, picture and settings. */
       change?: Role | null;
-      /** The lowest role that may write. */
+      /** The lowest role that may post. */
       write?: Role | null;
-      /** How long to try to reach the relay, milliseconds. */
+      /** How long to keep trying to reach the relay, in milliseconds. */
       timeout_ms?: number | null;
     };
     result: Lines['change'] & {
       warnings: Warning[];
     };
   };
-  /** Makes somebody else the owner. You stay as an admin. */
+  /** Transfers ownership of a group to another member. You become an admin. */
   room_transfer: {
     params: {
-      /** The room: its name, its id, or the first 8 digits of that or more. */
+      /** The group's name, its id, or at least the first 8 digits of its id. */
       room: string;
-      /** The person: an alias, or the account's id where no alias is known. */
+      /** The person's address, or their account id if the address is unknown. */
       member: string;
-      /** How long to try to reach the relay, milliseconds. */
+      /** How long to keep trying to reach the relay, in milliseconds. */
       timeout_ms?: number | null;
     };
     result: Lines['change'] & {
       warnings: Warning[];
     };
   };
-  /** Shows or sets the teams that a group follows: who joins one is added, and who leaves it is removed. */
+  /**
+   * Shows or sets the teams that a group follows. People who join one of these teams are added to the group, and
+   * people who leave it are removed.
+   */
   room_teams: {
     params: {
-      /** The room: its name, its id, or the first 8 digits of that or more. */
+      /** The group's name, its id, or at least the first 8 digits of its id. */
       room: string;
-      /** Follows no team any more. The members stay. */
+      /** Stops following all teams. Current members stay in the group. */
       none?: boolean | null;
-      /** All teams to follow, each by name or id. That of a partner ends in @ and its domain. */
+      /**
+       * All the teams to follow, each by name or id. For a partner organisation's team, append @ and the partner's
+       * domain.
+       */
       teams?: string[] | null;
-      /** How long to try to reach the relay, milliseconds. */
+      /** How long to keep trying to reach the relay, in milliseconds. */
       timeout_ms?: number | null;
     };
     result: Lines['room-teams'] & {
       warnings: Warning[];
     };
   };
-  /** Lists a group in the directory, where colleagues find it and join. */
+  /** Lists a group in the directory, so that colleagues can find and join it. */
   room_publish: {
     params: {
-      /** The room: its name, its id, or the first 8 digits of that or more. */
+      /** The group's name, its id, or at least the first 8 digits of its id. */
       room: string;
-      /** You decide on each person who wants to join. */
+      /** Requires your approval for each person who wants to join. */
       approve?: boolean | null;
-      /** Takes the group out of the directory. */
+      /** Removes the group from the directory. */
       off?: boolean | null;
-      /** How long to try to reach the relay, milliseconds. */
+      /** How long to keep trying to reach the relay, in milliseconds. */
       timeout_ms?: number | null;
     };
     result: Lines['room-teams'] & {
       warnings: Warning[];
     };
   };
-  /** Continues a group at your relay, as the same chat. Its former hub is not needed. */
+  /**
+   * Moves a group to your relay, which becomes its hub (the relay that orders the group's changes). The old hub is
+   * not needed.
+   */
   room_move: {
     params: {
-      /** The room: its name, its id, or the first 8 digits of that or more. */
+      /** The group's name, its id, or at least the first 8 digits of its id. */
       room: string;
-      /** How long to try to reach the relay, milliseconds. */
+      /** How long to keep trying to reach the relay, in milliseconds. */
       timeout_ms?: number | null;
     };
     result: Lines['room-hub'] & {
       warnings: Warning[];
     };
   };
-  /** Accepts an offer to continue a group at another relay. Without an offer, agrees that removed people are back. */
+  /**
+   * Accepts an offer to move a group to another relay. If there is no offer, confirms that removed members whom a
+   * move brought back may stay.
+   */
   room_follow: {
     params: {
-      /** The room: its name, its id, or the first 8 digits of that or more. */
+      /** The group's name, its id, or at least the first 8 digits of its id. */
       room: string;
-      /** Only agrees that removed people are back, and never accepts an offer. */
+      /** Only confirms that removed members whom a move brought back may stay. Never accepts an offer. */
       agree?: boolean | null;
       /**
-       * Whose offer, if there are several or you have declined it: an alias, or the first 16 digits of an account
-       * id or more.
+       * Whose offer to accept, if there are several or you declined it earlier: an address, or at least the first
+       * 16 digits of an account id.
        */
       by?: string | null;
-      /** Declines all offers. If the others follow, you no longer see their messages. */
+      /** Declines all offers. If the other members accept, you will no longer see their messages. */
       decline?: boolean | null;
-      /** How long to try to reach the relay, milliseconds. */
+      /** How long to keep trying to reach the relay, in milliseconds. */
       timeout_ms?: number | null;
     };
     result: Lines['room-hub'] & {
       warnings: Warning[];
     };
   };
-  /** Sets who lets a member back in who has moved to another relay. */
+  /** Sets who can readmit a member who has moved to another relay. */
   room_readmit: {
     params: {
-      /** The room: its name, its id, or the first 8 digits of that or more. */
+      /** The group's name, its id, or at least the first 8 digits of its id. */
       room: string;
-      /** Whether it takes an admin. */
+      /** Whether only an admin can readmit them. */
       admin: boolean;
-      /** How long to try to reach the relay, milliseconds. */
+      /** How long to keep trying to reach the relay, in milliseconds. */
       timeout_ms?: number | null;
     };
     result: Lines['room-hub'] & {
       warnings: Warning[];
     };
   };
-  /** Creates an invite link: whoever has it may come into the room. */
+  /** Creates an invite link. Anyone who has the link can join the group. */
   room_link: {
     params: {
-      /** The room: its name, its id, or the first 8 digits of that or more. */
+      /** The group's name, its id, or at least the first 8 digits of its id. */
       room: string;
-      /** You decide on each who follows it: see `room applicants`. */
+      /** Requires your approval for each person who uses the link: see `room applicants`. */
       approve?: boolean | null;
-      /** Number of days for which it is valid [default: until it is withdrawn]. */
+      /** Number of days until the link expires [default: valid until you revoke it]. */
       days?: number | null;
-      /** Maximum number of people who can join with it [default: no limit]. */
+      /** Maximum number of people who can join with the link [default: no limit]. */
       uses?: number | null;
-      /** How long to try to reach the relay, milliseconds. */
+      /** How long to keep trying to reach the relay, in milliseconds. */
       timeout_ms?: number | null;
     };
     result: Lines['room-link'] & {
       warnings: Warning[];
     };
   };
-  /** Lists your invite links to a room. */
+  /** Lists your invite links for a group. */
   room_links: {
     params: {
-      /** The room: its name, its id, or the first 8 digits of that or more. */
+      /** The group's name, its id, or at least the first 8 digits of its id. */
       room: string;
-      /** How long to try to reach the relay, milliseconds. */
+      /** How long to keep trying to reach the relay, in milliseconds. */
       timeout_ms?: number | null;
     };
     result: {
@@ -1345,40 +1372,40 @@ export interface Methods {
       warnings: Warning[];
     };
   };
-  /** Withdraws an invite link: nobody can join with it any more. */
+  /** Revokes an invite link, so that no one else can join with it. */
   room_unlink: {
     params: {
-      /** The room: its name, its id, or the first 8 digits of that or more. */
+      /** The group's name, its id, or at least the first 8 digits of its id. */
       room: string;
-      /** The link, or its number, which is `id` in JSON. */
+      /** The link, or its number (`id` in JSON). */
       link: string;
-      /** How long to try to reach the relay, milliseconds. */
+      /** How long to keep trying to reach the relay, in milliseconds. */
       timeout_ms?: number | null;
     };
     result: Lines['room-link'] & {
       warnings: Warning[];
     };
   };
-  /** Follows an invite link, and waits for a while to be let in. */
+  /** Joins a group with an invite link, and waits briefly for the result. */
   room_join: {
     params: {
-      /** The complete link. */
+      /** The complete invite link. */
       link: string;
-      /** How long to try to reach the relay, milliseconds. */
+      /** How long to keep trying to reach the relay, in milliseconds. */
       timeout_ms?: number | null;
     };
     result: Lines['join'] & {
       warnings: Warning[];
     };
   };
-  /** Lists who asks to be let into a room. */
+  /** Lists a group's pending join requests. */
   room_applicants: {
     params: {
-      /** The room: its name, its id, or the first 8 digits of that or more. */
+      /** The group's name, its id, or at least the first 8 digits of its id. */
       room: string;
-      /** Shows what the vault holds without asking the relay first. */
+      /** Uses only the data on this device, without contacting the relay. */
       offline?: boolean | null;
-      /** How long to try to reach the relay, milliseconds. */
+      /** How long to keep trying to reach the relay, in milliseconds. */
       timeout_ms?: number | null;
     };
     result: {
@@ -1387,14 +1414,14 @@ export interface Methods {
       warnings: Warning[];
     };
   };
-  /** Admits people who ask to join. */
+  /** Approves join requests. */
   room_admit: {
     params: {
-      /** The room: its name, its id, or the first 8 digits of that or more. */
+      /** The group's name, its id, or at least the first 8 digits of its id. */
       room: string;
-      /** The people. */
+      /** The people to approve. */
       members: Alias[];
-      /** How long to try to reach the relay, milliseconds. */
+      /** How long to keep trying to reach the relay, in milliseconds. */
       timeout_ms?: number | null;
     };
     result: {
@@ -1403,14 +1430,14 @@ export interface Methods {
       warnings: Warning[];
     };
   };
-  /** Refuses people who ask to be let in. */
+  /** Declines join requests. */
   room_refuse: {
     params: {
-      /** The room: its name, its id, or the first 8 digits of that or more. */
+      /** The group's name, its id, or at least the first 8 digits of its id. */
       room: string;
-      /** The people. */
+      /** The people to decline. */
       members: Alias[];
-      /** How long to try to reach the relay, milliseconds. */
+      /** How long to keep trying to reach the relay, in milliseconds. */
       timeout_ms?: number | null;
     };
     result: {
@@ -1422,23 +1449,23 @@ export interface Methods {
   /** Creates a broadcast list. */
   list_create: {
     params: {
-      /** The name; nobody else sees it. */
+      /** The name of the list. Only you can see it. */
       list: string;
-      /** The people. */
+      /** The people to put on the list. */
       people?: Alias[] | null;
-      /** How long to try to reach the relay, milliseconds. */
+      /** How long to keep trying to reach the relay, in milliseconds. */
       timeout_ms?: number | null;
     };
     result: Lines['list'] & {
       warnings: Warning[];
     };
   };
-  /** Shows one broadcast list, or all. */
+  /** Shows one broadcast list, or all of them. */
   list_show: {
     params: {
-      /** The list [default: all]. */
+      /** The name of the list [default: all lists]. */
       list?: string | null;
-      /** How long to try to reach the relay, milliseconds. */
+      /** How long to keep trying to reach the relay, in milliseconds. */
       timeout_ms?: number | null;
     };
     result: {
@@ -1450,11 +1477,11 @@ export interface Methods {
   /** Adds people to a list. */
   list_add: {
     params: {
-      /** The list. */
+      /** The name of the list. */
       list: string;
-      /** The people. */
+      /** The people to add. */
       people: Alias[];
-      /** How long to try to reach the relay, milliseconds. */
+      /** How long to keep trying to reach the relay, in milliseconds. */
       timeout_ms?: number | null;
     };
     result: Lines['list'] & {
@@ -1464,11 +1491,11 @@ export interface Methods {
   /** Removes people from a list. */
   list_remove: {
     params: {
-      /** The list. */
+      /** The name of the list. */
       list: string;
-      /** The people. */
+      /** The people to remove. */
       people: Alias[];
-      /** How long to try to reach the relay, milliseconds. */
+      /** How long to keep trying to reach the relay, in milliseconds. */
       timeout_ms?: number | null;
     };
     result: Lines['list'] & {
@@ -1478,35 +1505,35 @@ export interface Methods {
   /** Renames a list. */
   list_rename: {
     params: {
-      /** The list. */
+      /** The name of the list. */
       list: string;
       /** The new name. */
       name: string;
-      /** How long to try to reach the relay, milliseconds. */
+      /** How long to keep trying to reach the relay, in milliseconds. */
       timeout_ms?: number | null;
     };
     result: Lines['list'] & {
       warnings: Warning[];
     };
   };
-  /** Deletes a list; what was written to its people stays. */
+  /** Deletes a list. Messages that you sent to it are kept. */
   list_delete: {
     params: {
-      /** The list. */
+      /** The name of the list. */
       list: string;
-      /** How long to try to reach the relay, milliseconds. */
+      /** How long to keep trying to reach the relay, in milliseconds. */
       timeout_ms?: number | null;
     };
     result: Lines['list-deleted'] & {
       warnings: Warning[];
     };
   };
-  /** Lists the devices of the account. */
+  /** Lists your linked devices. */
   device_list: {
     params: {
-      /** Shows what the vault holds without asking the relay first. */
+      /** Uses only the data on this device, without contacting the relay. */
       offline?: boolean | null;
-      /** How long to try to reach the relay, milliseconds. */
+      /** How long to keep trying to reach the relay, in milliseconds. */
       timeout_ms?: number | null;
     };
     result: {
@@ -1515,50 +1542,50 @@ export interface Methods {
       warnings: Warning[];
     };
   };
-  /** Links a new device to the account: the one that shows this code after `posthouse link`. */
+  /** Links a new device to your account. First run `posthouse link` on the new device to get its code. */
   device_link: {
     params: {
-      /** The code, or the content of its QR code. */
+      /** The code that the new device shows, or the content of its QR code. */
       code: string;
-      /** How long to try to reach the relay, milliseconds. */
+      /** How long to keep trying to reach the relay, in milliseconds. */
       timeout_ms?: number | null;
     };
     result: Lines['link-number'] & {
       warnings: Warning[];
     };
   };
-  /** Adds the new device to the account and its rooms, or ends the linking. */
+  /** Adds the new device to the account and its chats, or cancels the linking. */
   device_confirm: {
     params: {
-      /** Whether both devices show the same number. */
+      /** Whether both devices show the same confirmation number. */
       same: boolean;
-      /** How long to try to reach the relay, milliseconds. */
+      /** How long to keep trying to reach the relay, in milliseconds. */
       timeout_ms?: number | null;
     };
     result: Lines['device'] & {
       warnings: Warning[];
     };
   };
-  /** Gives a device a name, which your other devices show, too. */
+  /** Renames a device. Your other devices also show the new name. */
   device_name: {
     params: {
-      /** The device: its name, its id, or the first 4 digits of that or more. */
+      /** The device's name, its id, or at least the first 4 digits of its id. */
       device: string;
       /** The new name. */
       name: string;
-      /** How long to try to reach the relay, milliseconds. */
+      /** How long to keep trying to reach the relay, in milliseconds. */
       timeout_ms?: number | null;
     };
     result: Lines['device'] & {
       warnings: Warning[];
     };
   };
-  /** Lists the devices that another one has added. They are revoked with it. */
+  /** Lists the devices that a given device has added. Revoking that device also revokes them. */
   device_added: {
     params: {
-      /** The device: its name, its id, or the first 4 digits of that or more. */
+      /** The device's name, its id, or at least the first 4 digits of its id. */
       device: string;
-      /** How long to try to reach the relay, milliseconds. */
+      /** How long to keep trying to reach the relay, in milliseconds. */
       timeout_ms?: number | null;
     };
     result: {
@@ -1568,80 +1595,80 @@ export interface Methods {
     };
   };
   /**
-   * Revokes a device, with those that it has added: they get nothing more, and are removed from every room. For
-   * another device than this one, the 24 words are needed.
+   * Revokes a device and any devices that it added. They are removed from all chats and receive no more messages.
+   * To revoke a device other than this one, you need your recovery phrase.
    */
   device_revoke: {
     params: {
-      /** The device: its name, its id, or the first 4 digits of that or more. */
+      /** The device's name, its id, or at least the first 4 digits of its id. */
       device: string;
-      /** Leaves the devices that it has added in the account. */
+      /** Keeps the devices that the revoked device added. */
       keep_added?: boolean | null;
-      /** The 24 words of the recovery code. */
+      /** The recovery phrase (24 words). */
       words?: string | null;
-      /** How long to try to reach the relay, milliseconds. */
+      /** How long to keep trying to reach the relay, in milliseconds. */
       timeout_ms?: number | null;
     };
     result: Lines['device-revoked'] & {
       warnings: Warning[];
     };
   };
-  /** Shows how this device is woken. */
+  /** Shows this device's wake-up settings. */
   wake_show: {
     params: {
-      /** How long to try to reach the relay, milliseconds. */
+      /** How long to keep trying to reach the relay, in milliseconds. */
       timeout_ms?: number | null;
     };
     result: Lines['wake'] & {
       warnings: Warning[];
     };
   };
-  /** Sets the address at which a push service wakes this device: that of UnifiedPush or Web Push. */
+  /** Sets the UnifiedPush or Web Push URL through which the relay wakes this device. */
   wake_set: {
     params: {
       /** The URL that the push service gave to this device. */
       endpoint: string;
-      /** Minutes between two wake-ups: 0 (at once), 5, 15 or 60. */
+      /** The minimum number of minutes between wake-ups: 0 (no delay), 5, 15 or 60. */
       every?: number | null;
-      /** The public key for Web Push, if the app behind the URL has one: `p256dh`, as base64url. */
+      /** The Web Push public key (`p256dh`) in base64url, if the receiving app has one. */
       key?: string | null;
-      /** Rooms that are muted now never wake this device. The relay learns which these are. */
+      /** Sends no wake-ups for the chats that are currently muted. The relay learns which chats these are. */
       not_for_muted?: boolean | null;
-      /** A time of each day without wake-ups, such as 22:00-07:00; the option may be repeated. */
+      /** A daily period without wake-ups, such as 22:00-07:00. Repeat the option for several periods. */
       quiet?: string[] | null;
-      /** The secret for Web Push: `auth`, as base64url. */
+      /** The Web Push secret (`auth`) in base64url. */
       secret?: string | null;
-      /** How long to try to reach the relay, milliseconds. */
+      /** How long to keep trying to reach the relay, in milliseconds. */
       timeout_ms?: number | null;
     };
     result: Lines['wake'] & {
       warnings: Warning[];
     };
   };
-  /** Stops waking this device. */
+  /** Turns off wake-ups for this device. */
   wake_off: {
     params: {
-      /** How long to try to reach the relay, milliseconds. */
+      /** How long to keep trying to reach the relay, in milliseconds. */
       timeout_ms?: number | null;
     };
     result: Lines['wake'] & {
       warnings: Warning[];
     };
   };
-  /** Wakes this device now, and names the hop that fails. */
+  /** Sends a test wake-up to this device, and reports which step fails, if any. */
   wake_test: {
     params: {
-      /** How long to try to reach the relay, milliseconds. */
+      /** How long to keep trying to reach the relay, in milliseconds. */
       timeout_ms?: number | null;
     };
     result: Lines['wake-test'] & {
       warnings: Warning[];
     };
   };
-  /** Returns what a move of the account takes along. */
+  /** Returns what would move with the account to another relay. */
   account_plan_move: {
     params: {
-      /** How long to try to reach the relay, milliseconds. */
+      /** How long to keep trying to reach the relay, in milliseconds. */
       timeout_ms?: number | null;
     };
     result: Lines['move-plan'] & {
@@ -1649,44 +1676,50 @@ export interface Methods {
     };
   };
   /**
-   * Moves the account to another relay, with its chats, groups and devices. Needs the 24 words, but not the old
-   * relay.
+   * Moves your account to another relay, with its chats, groups and devices. You need your recovery phrase, but not
+   * the old relay.
    */
   account_move: {
     params: {
-      /** The new alias, such as alice@c.example. With the link of an invitation, the name is enough. */
+      /** Your new address, such as alice@c.example. With an invitation link, the name alone is enough. */
       alias: string;
-      /** The 24 words of the recovery code. */
+      /** The recovery phrase (24 words). */
       words: string;
-      /** The code that has arrived there. */
+      /** The one-time code that the relay sent you. */
       code?: string | null;
-      /** An invite token or the link of an invitation, where the relay asks for one. */
+      /** An invitation token or link, if the relay requires one. */
       invite?: string | null;
-      /** The name of this device, if it is not in the account yet. */
+      /** The name to give this device, if it is not yet part of the account. */
       name?: string | null;
-      /** The new relay's URL [default: https:// and the alias's domain]. */
+      /** The new relay's URL [default: https:// followed by the domain of the address]. */
       relay?: string | null;
-      /** Revokes all other devices, because they are lost or stolen. By default, only a vault from a backup does. */
+      /**
+       * Revokes all other devices. Use this if they are lost or stolen. By default, they are revoked only if this
+       * vault was restored from a backup.
+       */
       revoke?: boolean | null;
-      /** Your e-mail address or phone number, where the relay sends a code first. */
+      /** Your e-mail address or phone number, if the relay requires a one-time code. */
       send_code_to?: string | null;
-      /** Continues a sign-in that has begun. */
+      /** Continues a sign-in that an earlier call started. */
       signing_in?: boolean | null;
-      /** How long to try to reach the relay, milliseconds. */
+      /** How long to keep trying to reach the relay, in milliseconds. */
       timeout_ms?: number | null;
     };
     result: (Lines['moved'] | Lines['move-proof']) & {
       warnings: Warning[];
     };
   };
-  /** Follows a move that another device has made while this one was off. Needs no words. */
+  /**
+   * Switches this device to the new relay, if another device moved the account while this one was offline. You do
+   * not need your recovery phrase.
+   */
   account_follow: {
     params: {
-      /** The new alias of the account. */
+      /** The account's new address. */
       alias: Alias;
-      /** The new relay's URL [default: https:// and the alias's domain]. */
+      /** The new relay's URL [default: https:// followed by the domain of the address]. */
       relay?: string | null;
-      /** How long to try to reach the relay, milliseconds. */
+      /** How long to keep trying to reach the relay, in milliseconds. */
       timeout_ms?: number | null;
     };
     result: Lines['moved'] & {
@@ -1694,34 +1727,34 @@ export interface Methods {
     };
   };
   /**
-   * Deletes the account for good, at its relay and for all others. Lists what will be deleted, asks, and needs the
-   * 24 words.
+   * Permanently deletes your account, at its relay and for everyone else. Lists what will be deleted, then asks for
+   * confirmation and your recovery phrase.
    */
   account_delete: {
     params: {
       /**
-       * Ends the groups of which you are the last owner: all members are removed from them. Does not wait for
-       * groups that have not let this device in.
+       * Closes the groups in which you are the last owner, by removing all their members. Does not wait for groups
+       * that have not yet added this device.
        */
       end_groups?: boolean | null;
-      /** The 24 words of the recovery code, unless the account is deleted already. */
+      /** The recovery phrase (24 words). Not needed if the account is already deleted. */
       words?: string | null;
-      /** How long to try to reach the relay, milliseconds. */
+      /** How long to keep trying to reach the relay, in milliseconds. */
       timeout_ms?: number | null;
     };
     result: Lines['account-deleted'] & {
       warnings: Warning[];
     };
   };
-  /** Returns how far the profile is on its way to an open vault. */
+  /** Returns the profile's setup phase. */
   'setup.status': {
     params: Record<string, never>;
     result: AccountStatus;
   };
-  /** Returns the alias for which an invitation was made. */
+  /** Returns the address that an invitation was issued for. */
   'setup.invited': {
     params: {
-      /** The link of an invitation. */
+      /** The invitation link. */
       invite: string;
     };
     result: InvitedPerson;
@@ -1729,162 +1762,168 @@ export interface Methods {
   /** Creates an account and its vault. The phase is then `words`. */
   'setup.register': {
     params: {
-      /** The alias, such as alice@a.example. With the link of an invitation, the name is enough. */
+      /** The address, such as alice@a.example. With an invitation link, the name alone is enough. */
       alias: string;
-      /** The relay's URL, if it is not https:// and the domain of the alias. */
+      /** The relay's URL. By default, https:// followed by the domain of the address. */
       relay?: string | null;
-      /** An invite token or the link of an invitation, where the relay asks for one. */
+      /** An invitation token or link, if the relay requires one. */
       invite?: string | null;
-      /** The passphrase of the vault. Without it, the key file or the keyring is used. */
+      /** The vault's passphrase. If omitted, the key file or the keyring is used. */
       passphrase?: string | null;
     };
     result: Empty;
   };
-  /** Returns what the relay wants before it registers the account. */
+  /** Returns what the relay requires before it registers the account. */
   'setup.rules': {
     params: {
-      /** The passphrase of the vault. Without it, the key file or the keyring is used. */
+      /** The vault's passphrase. If omitted, the key file or the keyring is used. */
       passphrase?: string | null;
     };
     result: RegistrationRules;
   };
-  /** Lets the relay send a one-time code. */
+  /** Asks the relay to send a one-time code. */
   'setup.send_code': {
     params: {
       /** An e-mail address, or a phone number with + and the country code. */
       address: string;
-      /** An invite token or the link of an invitation, where the relay asks for one. */
+      /** An invitation token or link, if the relay requires one. */
       invite?: string | null;
-      /** The passphrase of the vault. Without it, the key file or the keyring is used. */
+      /** The vault's passphrase. If omitted, the key file or the keyring is used. */
       passphrase?: string | null;
     };
     result: CodeResponse;
   };
-  /** Enters the one-time code that has arrived. */
+  /** Submits the one-time code that the user received. */
   'setup.enter_code': {
     params: {
-      /** The code. */
+      /** The one-time code. */
       code: string;
-      /** The passphrase of the vault. Without it, the key file or the keyring is used. */
+      /** The vault's passphrase. If omitted, the key file or the keyring is used. */
       passphrase?: string | null;
     };
     result: Empty;
   };
-  /** Begins a sign-in at the relay's organisation. */
+  /** Starts a sign-in at the relay's organisation. */
   'setup.sign_in': {
     params: {
-      /** The passphrase of the vault. Without it, the key file or the keyring is used. */
+      /** The vault's passphrase. If omitted, the key file or the keyring is used. */
       passphrase?: string | null;
     };
     result: SignInResponse;
   };
-  /** Returns whether the person has signed in. */
+  /** Returns whether the user has signed in. */
   'setup.signed_in': {
     params: {
-      /** The passphrase of the vault. Without it, the key file or the keyring is used. */
+      /** The vault's passphrase. If omitted, the key file or the keyring is used. */
       passphrase?: string | null;
     };
     result: SignInStatus;
   };
-  /** Returns the 24 words of the new account. */
+  /** Returns the new account's recovery phrase. */
   'setup.words': {
     params: Record<string, never>;
     result: Words;
   };
-  /** Erases the 24 words from the vault, and opens it. */
+  /** Erases the recovery phrase from the vault, and opens the vault. */
   'setup.words_noted': {
     params: Record<string, never>;
     result: Empty;
   };
-  /** Closes the vault and returns to the phase `words`, if the words were never noted. */
+  /** Closes the vault and returns to the phase `words`, if the user never confirmed saving the recovery phrase. */
   'setup.show_words_again': {
     params: Record<string, never>;
     result: Empty;
   };
-  /** Begins to link this device to an account. Returns the code for a device of that account. */
+  /** Starts linking this device to an account. Returns the code to enter on one of the account's existing devices. */
   'setup.link': {
     params: {
-      /** The alias of the account. */
+      /** The account's address. */
       alias: string;
-      /** The relay's URL, if it is not https:// and the domain of the alias. */
+      /** The relay's URL. By default, https:// followed by the domain of the address. */
       relay?: string | null;
-      /** The passphrase of the vault. Without it, the key file or the keyring is used. */
+      /** The vault's passphrase. If omitted, the key file or the keyring is used. */
       passphrase?: string | null;
     };
     result: LinkOffer;
   };
-  /** Waits for the other device. Returns the number that both show. */
+  /** Waits for the other device. Returns the confirmation number that both devices show. */
   'setup.link_number': {
     params: Record<string, never>;
     result: NumberToCompare;
   };
-  /** Ends the linking. If the numbers are the same, this device joins the account and opens its vault. */
+  /** Finishes linking. If the numbers match, this device joins the account and opens its vault. */
   'setup.link_finish': {
     params: {
-      /** Whether both devices show the same number. */
+      /** Whether both devices show the same confirmation number. */
       yes: boolean;
     };
     result: Empty;
   };
-  /** Gives up a linking in progress. */
+  /** Cancels the linking that is in progress. */
   'setup.link_cancel': {
     params: Record<string, never>;
     result: Empty;
   };
-  /** Recovers an account with its 24 words, and opens its vault. */
+  /** Recovers an account with its recovery phrase, and opens its vault. */
   'setup.recover': {
     params: {
-      /** The alias of the account. */
+      /** The account's address. */
       alias: string;
-      /** The 24 words of its recovery code. */
+      /** The account's recovery phrase (24 words). */
       words: string;
-      /** A backup, from which the history is restored first. */
+      /** A backup from which to restore the history first. */
       backup?: string | null;
-      /** Asks no relay, and only makes the vault from `backup` or `record`. Then call `setup.move`. */
+      /** Only creates the vault from `backup` or `record`, without contacting a relay. Call `setup.move` next. */
       to_move?: boolean;
-      /** With `to_move`: the result of a contact's `contact_export`, in place of a backup. */
+      /** With `to_move`: the record that a contact created with `contact_export`, instead of a backup. */
       record?: Base64 | null;
-      /** Revokes all other devices, because they are lost or stolen. */
+      /** Revokes all other devices. Use this if they are lost or stolen. */
       revoke?: boolean;
-      /** The relay's URL, if it is not https:// and the domain of the alias. */
+      /** The relay's URL. By default, https:// followed by the domain of the address. */
       relay?: string | null;
-      /** The passphrase of the vault. Without it, the key file or the keyring is used. */
+      /** The vault's passphrase. If omitted, the key file or the keyring is used. */
       passphrase?: string | null;
     };
     result: RecoveryLosses;
   };
-  /** Calls `account_move`, also on a vault that is closed because it was restored, revoked or deleted, and opens it. */
+  /**
+   * Calls `account_move` and opens the vault. Also works if the vault is closed because it was restored from a
+   * backup, its device was revoked, or its account was deleted.
+   */
   'setup.move': {
     params: {
-      /** The new alias. With the link of an invitation, the name is enough. */
+      /** The new address. With an invitation link, the name alone is enough. */
       alias: string;
-      /** The 24 words of the recovery code. */
+      /** The recovery phrase (24 words). */
       words: RecoveryWords;
-      /** The new relay's URL, if it is not https:// and the domain of the alias. */
+      /** The new relay's URL. By default, https:// followed by the domain of the address. */
       relay?: string | null;
-      /** An invite token or the link of an invitation, where the relay asks for one. */
+      /** An invitation token or link, if the relay requires one. */
       invite?: string | null;
-      /** Revokes all other devices, because they are lost or stolen. By default, only a vault from a backup does. */
+      /**
+       * Revokes all other devices. Use this if they are lost or stolen. By default, they are revoked only if this
+       * vault was restored from a backup.
+       */
       revoke?: boolean | null;
-      /** An e-mail address or phone number, where the relay sends a code first. */
+      /** An e-mail address or phone number, if the relay requires a one-time code. */
       send_code_to?: string | null;
-      /** The code that has arrived there. */
+      /** The one-time code that the relay sent you. */
       code?: string | null;
-      /** Continues a sign-in that has begun. */
+      /** Continues a sign-in that an earlier call started. */
       signing_in?: boolean;
-      /** The passphrase of the vault. Without it, the key file or the keyring is used. */
+      /** The vault's passphrase. If omitted, the key file or the keyring is used. */
       passphrase?: string | null;
     };
     result: MoveOutcome;
   };
-  /** Calls `account_follow`, also on a closed vault, and opens it. */
+  /** Calls `account_follow` and opens the vault. Also works if the vault is closed. */
   'setup.follow': {
     params: {
-      /** The alias of the account. */
+      /** The account's address. */
       alias: string;
-      /** The relay's URL, if it is not https:// and the domain of the alias. */
+      /** The relay's URL. By default, https:// followed by the domain of the address. */
       relay?: string | null;
-      /** The passphrase of the vault. Without it, the key file or the keyring is used. */
+      /** The vault's passphrase. If omitted, the key file or the keyring is used. */
       passphrase?: string | null;
     };
     result: MoveOutcome;
@@ -1892,12 +1931,12 @@ export interface Methods {
   /** Opens the vault. */
   'setup.unlock': {
     params: {
-      /** The passphrase of the vault. Without it, the key file or the keyring is used. */
+      /** The vault's passphrase. If omitted, the key file or the keyring is used. */
       passphrase?: string | null;
     };
     result: Empty;
   };
-  /** Interrupts the running requests, and closes the vault, also in the phase `words`. */
+  /** Interrupts running requests and closes the vault. Also works in the phase `words`. */
   'setup.lock': {
     params: Record<string, never>;
     result: Empty;
@@ -1907,38 +1946,38 @@ export interface Methods {
     params: Record<string, never>;
     result: DesktopStatus;
   };
-  /** Calls one of the methods `setup.*` for a one-time code or a sign-in. */
+  /** Calls one of the `setup.*` methods for a one-time code or a sign-in. */
   'desktop.prove': {
     params: {
-      /** Which method is called. */
+      /** The method to call. */
       step: ProofStep;
-      /** The address for the code, or the code. */
+      /** For `send`, the e-mail address or phone number. For `enter`, the one-time code. */
       text?: string;
-      /** An invite token, where the relay asks for one. */
+      /** An invitation token, if the relay requires one. */
       invite?: string | null;
-      /** The passphrase of the vault. */
+      /** The vault's passphrase. */
       passphrase?: string | null;
     };
     result: ProofResult;
   };
-  /** Calls `setup.recover`. Here `backup` is the id of an upload. */
+  /** Calls `setup.recover`, except that `backup` is the id of an upload. */
   'desktop.recover': {
     params: {
-      /** The alias of the account. */
+      /** The account's address. */
       alias: string;
-      /** The 24 words of its recovery code. */
+      /** The account's recovery phrase (24 words). */
       words: string;
-      /** A backup, from which the history is restored first. */
+      /** A backup from which to restore the history first. */
       backup?: string | null;
-      /** Asks no relay, and only makes the vault from `backup` or `record`. Then call `setup.move`. */
+      /** Only creates the vault from `backup` or `record`, without contacting a relay. Call `setup.move` next. */
       to_move?: boolean;
-      /** With `to_move`: the result of a contact's `contact_export`, in place of a backup. */
+      /** With `to_move`: the record that a contact created with `contact_export`, instead of a backup. */
       record?: Base64 | null;
-      /** Revokes all other devices, because they are lost or stolen. */
+      /** Revokes all other devices. Use this if they are lost or stolen. */
       revoke?: boolean;
-      /** The relay's URL, if it is not https:// and the domain of the alias. */
+      /** The relay's URL. By default, https:// followed by the domain of the address. */
       relay?: string | null;
-      /** The passphrase of the vault. Without it, the key file or the keyring is used. */
+      /** The vault's passphrase. If omitted, the key file or the keyring is used. */
       passphrase?: string | null;
     };
     result: RecoveryLosses;
@@ -1946,42 +1985,42 @@ export interface Methods {
   /** Calls `setup.unlock` with the passphrase in `text`. */
   'desktop.unlock': {
     params: {
-      /** The argument that the description of the method names. */
+      /** The method's argument. See the method's description. */
       text: string;
     };
     result: Empty;
   };
-  /** Changes the given settings, and returns all. */
+  /** Changes the given settings, and returns all settings. */
   'desktop.settings': {
     params: {
       /** `system`, `light` or `dark`. */
       theme?: string | null;
-      /** Size of the text, percent. */
+      /** The text size, in percent. */
       text_size?: number | null;
-      /** `null` selects the language of the browser. */
+      /** `en`, `de`, or `null` for the browser's language. */
       language?: string | null;
       /** What a notification shows. */
       notifications?: Notifications | null;
-      /** Whether the program starts with the desktop. */
+      /** Whether the app starts automatically when the user logs in. */
       autostart?: boolean | null;
-      /** Minutes without a look at the window after which the vault is closed; 0: never. */
+      /** Locks the vault after no window has had the focus for this many minutes. 0 means never. */
       lock_after?: number | null;
-      /** Speed of voice messages, percent. */
+      /** The playback speed of voice messages, in percent. */
       voice_speed?: number | null;
-      /** Texts of notifications and of the tray, in the language of the page. */
+      /** The texts for notifications and the tray menu, in the user's language. */
       texts?: Texts | null;
     };
     result: SettingValues;
   };
-  /** Adds the program to the menu of the desktop. */
+  /** Adds the app to the system's application menu. */
   'desktop.install': {
     params: Record<string, never>;
     result: Empty;
   };
-  /** Returns the QR code of `text`. */
+  /** Returns a QR code that encodes `text`. */
   'desktop.qr': {
     params: {
-      /** The content. */
+      /** The text to encode. */
       text: string;
     };
     result: QrModules;
@@ -1991,7 +2030,7 @@ export interface Methods {
     params: {
       /** Number of pixels in a row. */
       width: number;
-      /** The brightness of each pixel as one byte, row by row, as base64url. */
+      /** The picture in base64url, row by row, with one brightness byte per pixel. */
       pixels: string;
     };
     result: Scanned;
@@ -2005,11 +2044,11 @@ export interface Methods {
       uploads: string[];
       /** The caption. */
       text?: string;
-      /** The message that this one answers. */
+      /** The number of the message to reply to. */
       reply_to?: number | null;
       /** Sends the file as a voice message. */
       voice?: boolean;
-      /** The key with which the call may be repeated. */
+      /** An idempotency key, which makes it safe to repeat the call. */
       key?: string | null;
     };
     result: {
@@ -2021,7 +2060,7 @@ export interface Methods {
   /** Deletes the upload whose id is `text`. */
   'desktop.forget_upload': {
     params: {
-      /** The argument that the description of the method names. */
+      /** The method's argument. See the method's description. */
       text: string;
     };
     result: Empty;
@@ -2031,10 +2070,10 @@ export interface Methods {
     params: Record<string, never>;
     result: DraftFiles;
   };
-  /** Notes how the uploads in the draft of a chat are to be sent. */
+  /** Saves the sending options for the uploads in a chat's draft. */
   'desktop.draft_options': {
     params: FileOptions & {
-      /** The key of the chat. */
+      /** The chat's `key`. */
       chat: string;
     };
     result: Empty;
@@ -2042,15 +2081,15 @@ export interface Methods {
   /** Calls `import_preview` for an upload. */
   'desktop.import_preview': {
     params: {
-      /** The id of the upload. It stays until `desktop.forget_upload`. */
+      /** The upload's id. The upload is kept until you call `desktop.forget_upload`. */
       upload: string;
-      /** As for `import`. */
+      /** See the parameter of the same name of `import`. */
       dates?: DateOrder | null;
-      /** As for `import`. */
+      /** See the parameter of the same name of `import`. */
       me?: string | null;
-      /** As for `import`. */
+      /** See the parameter of the same name of `import`. */
       into?: string[] | null;
-      /** As for `import`. */
+      /** See the parameter of the same name of `import`. */
       only?: number[] | null;
     };
     result: ImportPreview;
@@ -2058,104 +2097,107 @@ export interface Methods {
   /** Calls `import` for an upload. */
   'desktop.import': {
     params: {
-      /** The id of the upload. It stays until `desktop.forget_upload`. */
+      /** The upload's id. The upload is kept until you call `desktop.forget_upload`. */
       upload: string;
-      /** As for `import`. */
+      /** See the parameter of the same name of `import`. */
       dates?: DateOrder | null;
-      /** As for `import`. */
+      /** See the parameter of the same name of `import`. */
       me?: string | null;
-      /** As for `import`. */
+      /** See the parameter of the same name of `import`. */
       into?: string[] | null;
-      /** As for `import`. */
+      /** See the parameter of the same name of `import`. */
       only?: number[] | null;
     };
     result: ImportCounts;
   };
-  /** Returns all emoji, or searches them. */
+  /** Returns all emoji, or those that match a search. */
   'desktop.emoji': {
     params: {
       /** The language of names and keywords, such as `de`. */
       language: string;
-      /** Words to search for. Without them, all emoji are returned in the order of Unicode. */
+      /** The words to search for. If omitted, all emoji are returned in Unicode order. */
       query?: string | null;
       /** Maximum number of emoji. */
       limit?: number | null;
     };
     result: EmojiList;
   };
-  /** Remembers an emoji or a skin tone. */
+  /** Remembers a recently used emoji or the preferred skin tone. */
   'desktop.choose_emoji': {
     params: {
       /** An emoji that was just used. */
       used?: string | null;
-      /** From 1, light, to 5, dark; 0: none. */
+      /** The skin tone, from 1 (light) to 5 (dark), or 0 for none. */
       skin_tone?: number | null;
     };
     result: EmojiChoices;
   };
-  /** Writes a backup into the folder for documents, and checks it. */
+  /** Saves a backup in the documents folder, and verifies it. */
   'desktop.backup': {
     params: Record<string, never>;
     result: VerifiedBackup;
   };
-  /** Writes a backup and checks it. The page fetches it once, at `/files/FILES/backup`. `file` is a name for it. */
+  /**
+   * Creates and verifies a backup, which the page can download once from `/files/FILES/backup`. `file` is a
+   * suggested file name.
+   */
   'desktop.prepare_backup': {
     params: Record<string, never>;
     result: VerifiedBackup;
   };
-  /** Notes that the page has saved the prepared backup, and returns the settings. */
+  /** Records that the page has saved the prepared backup, and returns the settings. */
   'desktop.backup_saved': {
     params: {
-      /** The name under which it was saved. */
+      /** The file name under which the backup was saved. */
       file: string;
     };
     result: SettingValues;
   };
-  /** Derives the key for backups from the 24 words in `text`, after `no-backup-key`. */
+  /** Derives the backup key from the recovery phrase in `text`. Call it after the error `no-backup-key`. */
   'desktop.learn_words': {
     params: {
-      /** The argument that the description of the method names. */
+      /** The method's argument. See the method's description. */
       text: string;
     };
     result: Empty;
   };
-  /** Opens the link in `text` with the default browser. */
+  /** Opens the link in `text` in the default browser. */
   'desktop.open_link': {
     params: {
-      /** The argument that the description of the method names. */
+      /** The method's argument. See the method's description. */
       text: string;
     };
     result: LinkOpened;
   };
-  /** Ends the program. */
+  /** Quits the app. */
   'desktop.quit': {
     params: Record<string, never>;
     result: Empty;
   };
-  /** Returns the accounts of the window. */
+  /** Returns the accounts that are in the app. */
   'desktop.accounts': {
     params: Record<string, never>;
     result: AccountSummaries;
   };
-  /** Returns the profiles of this machine that have an account, and are not in the window. */
+  /** Returns the profiles on this machine that have an account but have not been added to the app. */
   'desktop.other_profiles': {
     params: Record<string, never>;
     result: OtherProfiles;
   };
-  /** Adds an account to the window, also for the next start. */
+  /** Adds an account to the app, and remembers it for the next start. */
   'desktop.add_account': {
     params: {
-      /** A profile that has an account. Without it, an empty profile is added, whose phase is `new`. */
+      /** A profile that already has an account. If omitted, an empty profile in the phase `new` is added. */
       profile?: string | null;
-      /** For an empty profile: the profile that leaves the window when the new one is open. */
+      /** For an empty profile: the profile to remove from the app once the new profile's vault is open. */
       replaces?: string | null;
     };
     result: AccountSummary;
   };
-  /** Closes an account, and takes it out of the window. Its vault stays, unless its first run has never succeeded. */
+  /** Closes an account and removes it from the app. Its vault is kept, unless its setup was never completed. */
   'desktop.remove_account': {
     params: {
-      /** The name of its profile. */
+      /** The name of the account's profile. */
       profile: string;
     };
     result: Empty;
@@ -2165,12 +2207,12 @@ export interface Methods {
     params: Record<string, never>;
     result: Empty;
   };
-  /** Says whether this window has the focus, and which chat it shows. It gets no answer. */
+  /** Reports whether this window has the focus, and which chat it shows. There is no response. */
   'desktop.focus': {
     params: {
-      /** Whether a person looks at this window. */
+      /** Whether this window has the focus. */
       focused: boolean;
-      /** The key of the open chat. After a reload, the page gets it back as `show`. */
+      /** The `key` of the open chat. After a reload, the page receives it back as `show`. */
       chat?: string | null;
     };
     result: null;
@@ -2178,13 +2220,13 @@ export interface Methods {
   /** An alias of `setup.register`. */
   'desktop.register': {
     params: {
-      /** The alias, such as alice@a.example. With the link of an invitation, the name is enough. */
+      /** The address, such as alice@a.example. With an invitation link, the name alone is enough. */
       alias: string;
-      /** The relay's URL, if it is not https:// and the domain of the alias. */
+      /** The relay's URL. By default, https:// followed by the domain of the address. */
       relay?: string | null;
-      /** An invite token or the link of an invitation, where the relay asks for one. */
+      /** An invitation token or link, if the relay requires one. */
       invite?: string | null;
-      /** The passphrase of the vault. Without it, the key file or the keyring is used. */
+      /** The vault's passphrase. If omitted, the key file or the keyring is used. */
       passphrase?: string | null;
     };
     result: Empty;
@@ -2207,11 +2249,11 @@ export interface Methods {
   /** An alias of `setup.link`. */
   'desktop.link': {
     params: {
-      /** The alias of the account. */
+      /** The account's address. */
       alias: string;
-      /** The relay's URL, if it is not https:// and the domain of the alias. */
+      /** The relay's URL. By default, https:// followed by the domain of the address. */
       relay?: string | null;
-      /** The passphrase of the vault. Without it, the key file or the keyring is used. */
+      /** The vault's passphrase. If omitted, the key file or the keyring is used. */
       passphrase?: string | null;
     };
     result: LinkOffer;
@@ -2224,7 +2266,7 @@ export interface Methods {
   /** An alias of `setup.link_finish`. */
   'desktop.link_finish': {
     params: {
-      /** Whether both devices show the same number. */
+      /** Whether both devices show the same confirmation number. */
       yes: boolean;
     };
     result: Empty;
@@ -2243,45 +2285,45 @@ export interface Methods {
 
 /** Parameters of each event, by its `type`. */
 export interface Events {
-  /** The first event. It is sent again after the `listen` that owned the vault has ended. */
+  /** The first event. It is sent again if a `listen` that had the vault open exits. */
   listening: Lines['listening'];
   /** The relay has accepted this device. */
   connected: Lines['connected'];
-  /** The connection is lost. The client connects again by itself. */
+  /** The connection was lost. The client reconnects automatically. */
   disconnected: Lines['disconnected'];
-  /** Progress while many messages arrive that waited at the relay. */
+  /** Progress while a large backlog of messages is downloaded from the relay. */
   'catching-up': Lines['catching-up'];
-  /** Everything that waited at the relay is in the vault. */
+  /** Everything that was waiting at the relay is now in the vault. */
   'caught-up': Lines['caught-up'];
   /** A message has arrived. */
   message: Lines['message'];
-  /** Somebody has reacted to a message, edited it, or deleted it for everybody. */
+  /** Someone has reacted to a message, edited it, or deleted it for everyone. */
   marked: Lines['marked'];
-  /** The timer of messages has ended, and they are deleted. */
+  /** Disappearing messages have expired and were deleted. */
   disappeared: Lines['disappeared'];
-  /** Somebody asks to talk. */
+  /** A message request has arrived. */
   request: Lines['request'];
-  /** Progress of a file that is sent or saved. */
+  /** Progress of a file upload or download. */
   transfer: Lines['transfer'];
   /** The state of a sent message has changed. */
   delivery: Lines['delivery'];
-  /** Somebody has received or read sent messages. */
+  /** Someone has received or read messages that you sent. */
   receipt: Lines['receipt'];
-  /** Somebody types, or has stopped. */
+  /** Someone has started or stopped typing. */
   typing: Lines['typing'];
-  /** A contact was connected. */
+  /** A contact was online. */
   presence: Lines['presence'];
   /** A room was created or joined, or its members changed. */
   'room-changed': Lines['room-changed'];
-  /** Another device or a command has changed entries of the list of chats. */
+  /** Another device or a command has changed entries in the chat list. */
   'chats-changed': Lines['chats-changed'];
-  /** A requested change of a room was done or refused, or waits for another reason than before. */
+  /** A requested change to a room was applied or refused, or is now waiting for a different reason. */
   change: Lines['change'];
-  /** Somebody asks to be let into a room by an invite link. */
+  /** Someone has used an invite link to send a join request. */
   applicant: Lines['applicant'];
-  /** The state of a followed invite link has changed. */
+  /** The state of your attempt to join with an invite link has changed. */
   join: Lines['join'];
-  /** Progress of an import from another program. */
+  /** Progress of an import from another messenger. */
   'import-progress': Lines['import-progress'];
   /** Progress of a history transfer between two devices of the account. */
   'history-news': Lines['history-news'];
@@ -2295,9 +2337,9 @@ export interface Events {
   'vault-closed': {
     type: 'vault-closed';
   };
-  /** The last event, if `rpc` ends because of an error. */
+  /** The last event, if `rpc` exits because of an error. */
   stopped: Stopped;
-  /** A new window takes the place of this one, which has to close itself. */
+  /** A new window is replacing this one, which must close itself. */
   'close-window': {
     type: 'close-window';
   };
@@ -2313,17 +2355,17 @@ export interface Lines {
   registered: {
     type: 'registered';
   } & Registered;
-  /** The code to enter on a device of the account. Printed first by `link`. */
+  /** The code to enter on a device that is already linked. Printed first by `link`. */
   'link-code': {
     type: 'link-code';
     /** The account. */
     alias: Alias;
     /** The code: 16 letters and digits in groups of 4. */
     code: string;
-    /** The content of its QR code. */
+    /** The content of the QR code. */
     scan: string;
   };
-  /** The number that both devices show, to be compared. Printed by `link` and `device link`. */
+  /** The number that both devices show, for the user to compare. Printed by `link` and `device link`. */
   'link-number': {
     type: 'link-number';
     /** Six digits in groups of 3. */
@@ -2333,7 +2375,7 @@ export interface Lines {
   linked: {
     type: 'linked';
   } & Enrolled;
-  /** This device was added to the account with the recovery code. Printed by `recover`. */
+  /** This device was added to the account with the recovery phrase. Printed by `recover`. */
   recovered: {
     type: 'recovered';
   } & Enrolled;
@@ -2349,14 +2391,17 @@ export interface Lines {
   'account-deleted': {
     type: 'account-deleted';
   } & AccountDeleted;
-  /** What a move of the account takes along. Returned by the method `account_plan_move`. */
+  /** What moves with the account. Returned by the method `account_plan_move`. */
   'move-plan': {
     type: 'move-plan';
   } & MovePlan & {
     /** The current alias. */
     alias: Alias;
   };
-  /** The account has not moved yet, because the new relay wants a proof. Returned by the method `account_move`. */
+  /**
+   * The account has not moved yet, because the new relay requires verification. Returned by the method
+   * `account_move`.
+   */
   'move-proof': {
     type: 'move-proof';
     /** The next step. */
@@ -2366,7 +2411,7 @@ export interface Lines {
   moved: {
     type: 'moved';
   } & Moved;
-  /** The signed list of a person's devices. Printed by `contact export`. */
+  /** A person's signed device list. Printed by `contact export`. */
   'contact-record': {
     type: 'contact-record';
     /** The person. */
@@ -2382,23 +2427,23 @@ export interface Lines {
     type: 'sent';
   } & SentLine;
   /**
-   * A message. Printed by `history`, `thread`, `inbox`, `search`, `star` and `listen`. One that could not be
-   * decrypted is printed again with the same `local` when it arrives again.
+   * A message. Printed by `history`, `thread`, `inbox`, `search`, `star` and `listen`. A message that could not be
+   * decrypted is printed again, with the same `local`, when it is resent.
    */
   message: {
     type: 'message';
   } & MessageView;
-  /** A reaction to a message, an edit, or a deletion for everybody. Printed by `listen`. */
+  /** A reaction to a message, an edit, or a deletion for everyone. Printed by `listen`. */
   marked: {
     type: 'marked';
   } & MessageUpdate;
-  /** Messages were deleted because their timer ended. Printed by `listen`. */
+  /** Messages were deleted because their timer expired. Printed by `listen`. */
   disappeared: {
     type: 'disappeared';
     /** The `local` of each message. */
     messages: number[];
   };
-  /** A small picture of a file of the preceding message. Printed by `history --pictures`. */
+  /** A thumbnail of a file in the preceding message. Printed by `history --pictures`. */
   preview: {
     type: 'preview';
   } & PreviewLine;
@@ -2419,15 +2464,15 @@ export interface Lines {
     type: 'saved';
   } & SavedLine;
   /**
-   * Progress of an upload or a download, which count encrypted bytes: `total` is a little more than the size of the
-   * file. Printed by `send`, `save` and `listen`.
+   * Progress of an upload or a download. It counts encrypted bytes, so `total` is slightly more than the file size.
+   * Printed by `send`, `save` and `listen`.
    */
   transfer: {
     type: 'transfer';
   } & Transfer;
   /**
-   * A message was deleted from this vault, and nobody is notified. Printed by `delete --here`, and by `delete` for
-   * a message that was never sent.
+   * A message was deleted from this vault, without notifying anyone. Printed by `delete --here`, and by `delete`
+   * for a message that was never sent.
    */
   deleted: {
     type: 'deleted';
@@ -2437,25 +2482,25 @@ export interface Lines {
   /** The timer for disappearing messages. Printed by `disappear`. */
   disappear: {
     type: 'disappear';
-    /** The conversation, as the command named it. */
+    /** The chat, as it was given in the command. */
     with: string;
-    /** Seconds until a message disappears after it was read; `null` if messages stay. */
+    /** Seconds until a message disappears after it was read; `null` if disappearing messages are off. */
     seconds: number | null;
   };
-  /** The unfinished text of a conversation. Printed by `draft`. */
+  /** The draft of a chat. Printed by `draft`. */
   draft: {
     type: 'draft';
-    /** The conversation, as the command named it. */
+    /** The chat, as it was given in the command. */
     with: string;
     /** The text, if there is one. */
     text: string | null;
-    /** The `local` of the message that it answers. */
+    /** The `local` of the message that the draft replies to. */
     reply_to?: number;
   };
   /** The messages of a chat were deleted. Printed by `clear`. */
   cleared: {
     type: 'cleared';
-    /** The conversation, as the command named it. */
+    /** The chat, as it was given in the command. */
     with: string;
     /** Number of deleted messages. */
     messages: number;
@@ -2467,12 +2512,12 @@ export interface Lines {
     type: 'lookup';
     /** The address. */
     alias: Alias;
-    /** Whether somebody has it. */
+    /** Whether an account has this address. */
     exists: boolean;
     /** Their account. */
     account: AccountId | null;
   };
-  /** A page of a search in a directory. Printed by `directory`. */
+  /** A page of directory search results. Printed by `directory`. */
   directory: {
     type: 'directory';
   } & DirectoryEntries;
@@ -2492,7 +2537,7 @@ export interface Lines {
   room: {
     type: 'room';
   } & RoomSummary;
-  /** A value that a program keeps on this device. Returned by `local_value`. */
+  /** A value that a program stores on this device. Returned by `local_value`. */
   'local-value': {
     type: 'local-value';
     /** Its name. */
@@ -2500,19 +2545,22 @@ export interface Lines {
     /** The value, if there is one. */
     value: string | null;
   };
-  /** An entry of the list of chats. Printed by `chats` and `pin-chat`. */
+  /** An entry in the chat list. Printed by `chats` and `pin-chat`. */
   chat: {
     type: 'chat';
   } & Chat;
   /**
-   * Entries of the list of chats have changed, on another device or by any command. A message that arrives is
-   * reported as `message` instead. Printed by `listen`.
+   * Entries in the chat list were changed, on another device or by any command. An incoming message is reported as
+   * `message` instead. Printed by `listen`.
    */
   'chats-changed': {
     type: 'chats-changed';
-    /** The `key` of each chat to read again, with `chats` and `only`. If it is empty, read the whole list again. */
+    /**
+     * The `key` of each chat to reload, using `chats` with `only`. If this list is empty, reload the whole chat
+     * list.
+     */
     chats: string[];
-    /** The `key` of each chat that has lost messages. Read its history again. */
+    /** The `key` of each chat from which messages were deleted. Reload the history of these chats. */
     erased: string[];
   };
   /** A new room. Printed by `room create`. */
@@ -2528,16 +2576,16 @@ export interface Lines {
     type: 'room-profile';
   } & RoomProfileLine;
   /**
-   * The hub of a group, and what moves have left to decide. Printed by `room move`, `room follow` and `room
-   * readmit`.
+   * The hub of a group, and any decisions that are pending after a move. Printed by `room move`, `room follow` and
+   * `room readmit`.
    */
   'room-hub': {
     type: 'room-hub';
     /** The room. */
     room: RoomId;
-    /** The relay that orders its changes. */
+    /** The relay that orders the group's changes. */
     hub: Domain;
-    /** The open questions. */
+    /** The pending decisions. */
     moves: RoomMoves;
     /** Whether the change is only stored on this device so far. */
     queued?: boolean;
@@ -2563,18 +2611,18 @@ export interface Lines {
   'room-link': {
     type: 'room-link';
   } & RoomLink;
-  /** A person who asks to join a room through an invite link. Printed by `room applicants` and `listen`. */
+  /** A join request: a person asks to join a room through an invite link. Printed by `room applicants` and `listen`. */
   applicant: {
     type: 'applicant';
   } & Applicant;
-  /** An applicant was refused. Printed by `room refuse`. */
+  /** A join request was declined. Printed by `room refuse`. */
   'applicant-refused': {
     type: 'applicant-refused';
   } & Applicant & {
     /** Whether the change is only stored on this device so far. */
     queued?: boolean;
   };
-  /** The state of following an invite link. Printed by `room join` and `listen`. */
+  /** The state of an attempt to join through an invite link. Printed by `room join` and `listen`. */
   join: {
     type: 'join';
   } & Join;
@@ -2598,7 +2646,7 @@ export interface Lines {
     /** `posthouse:contact/ALIAS/ACCOUNT`. */
     link: string;
   };
-  /** Which relays learn what about this account. Printed by `audit`. */
+  /** What each relay can see of this account. Printed by `audit`. */
   audit: {
     type: 'audit';
   } & Audit;
@@ -2607,7 +2655,7 @@ export interface Lines {
     type: 'safety-number';
   } & SafetyNumber;
   /**
-   * A request to talk, or an invitation to a group, from a person who is not a contact. Printed by `requests` and
+   * A message request, or an invitation to a group, from a person who is not a contact. Printed by `requests` and
    * `listen`.
    */
   request: {
@@ -2633,12 +2681,12 @@ export interface Lines {
     /** The `after` of the next page. */
     after: number | null;
   };
-  /** How long this vault keeps the messages of a conversation. Printed by `retention`. */
+  /** How long this vault keeps the messages of a chat. Printed by `retention`. */
   retention: {
     type: 'retention';
-    /** The conversation, as the command named it. */
+    /** The chat, as it was given in the command. */
     with: string;
-    /** Days until messages are deleted; `null` if they stay. */
+    /** Days until messages are deleted; `null` if they are kept indefinitely. */
     days: number | null;
     /** Number of messages that the new setting has deleted. */
     deleted: number | null;
@@ -2654,20 +2702,20 @@ export interface Lines {
     known: number;
     /** Number of invalid lines that were skipped. */
     skipped: number;
-    /** Number of files that were left out, because they are damaged in the export. */
+    /** Number of files that were skipped because they are damaged in the export. */
     damaged_files: number;
-    /** The id for `imports remove`, if another program's export had new messages. */
+    /** The id to pass to `imports remove`, if an export from another messenger contained new messages. */
     import?: string;
   };
-  /** What an export of another program contains. Printed by `import`. */
+  /** The contents of an export from another messenger. Printed by `import`. */
   'import-preview': {
     type: 'import-preview';
   } & ImportPreview;
-  /** Progress of an import from another program. */
+  /** Progress of an import from another messenger. */
   'import-progress': {
     type: 'import-progress';
   } & ImportProgress;
-  /** An import from another program. Printed by `imports list`. */
+  /** An import from another messenger. Printed by `imports list`. */
   'past-import': {
     type: 'past-import';
   } & PastImport;
@@ -2682,7 +2730,7 @@ export interface Lines {
   /** The first line of `listen`. */
   listening: {
     type: 'listening';
-    /** Whether this process has the vault open. If not, it follows the one that has. */
+    /** Whether this process has the vault open. If not, it follows the process that does. */
     owner: boolean;
   };
   /** The relay has accepted the connection. Printed by `listen`. */
@@ -2696,31 +2744,31 @@ export interface Lines {
     type: 'disconnected';
     /** The reason. */
     reason: string;
-    /** Delay before the next attempt, milliseconds. */
+    /** Delay before the next attempt, in milliseconds. */
     retry_in_ms: number;
   };
-  /** Progress while many items arrive that waited at the relay. Printed by `listen`. */
+  /** Progress while the device fetches a large backlog from the relay. Printed by `listen`. */
   'catching-up': {
     type: 'catching-up';
     /**
-     * Number of those that remain. Most are messages. 0 ends the count, also after a lost connection: only
-     * `caught-up` says that all have arrived.
+     * Number of items that remain, most of them messages. The count ends with 0 even if the connection is lost, so
+     * only `caught-up` confirms that everything has arrived.
      */
     left: number;
   };
-  /** Everything that waited at the relay is in the vault. Printed by `listen`. */
+  /** Everything that was waiting at the relay is now in the vault. Printed by `listen`. */
   'caught-up': {
     type: 'caught-up';
   };
-  /** An own message has a new state. Printed by `listen`. */
+  /** The state of an outgoing message has changed. Printed by `listen`. */
   delivery: {
     type: 'delivery';
   } & DeliveryLine;
-  /** Who has received and read an own message. Printed by `receipts`. */
+  /** Who has received and read an outgoing message. Printed by `receipts`. */
   receipts: {
     type: 'receipts';
   } & MessageReceipts;
-  /** A person has received or read own messages. Printed by `listen`. */
+  /** A person has received or read this account's messages. Printed by `listen`. */
   receipt: {
     type: 'receipt';
   } & ReceiptUpdate;
@@ -2728,7 +2776,7 @@ export interface Lines {
   typing: {
     type: 'typing';
   } & TypingUpdate;
-  /** When a person was connected last. Printed by `presence` and `listen`. */
+  /** When a person was last online. Printed by `presence` and `listen`. */
   presence: {
     type: 'presence';
   } & Presence;
@@ -2736,14 +2784,14 @@ export interface Lines {
   privacy: {
     type: 'privacy';
   } & PrivacyLine;
-  /** How this device is woken. Printed by `wake show`, `wake set` and `wake off`. */
+  /** The wake-up settings of this device. Printed by `wake show`, `wake set` and `wake off`. */
   wake: {
     type: 'wake';
   } & WakeLine;
-  /** How far a wake-up came. Printed by `wake test`. */
+  /** How far a test wake-up got. Printed by `wake test`. */
   'wake-test': {
     type: 'wake-test';
-    /** Each hop, up to the one that fails. */
+    /** Each hop, up to the first one that failed. */
     hops: WakeHop[];
   };
   /** A room was created or joined, or its members changed. Printed by `listen`. */
@@ -2757,7 +2805,7 @@ export interface Lines {
     name: string | null;
   };
   /**
-   * A requested change of a room, and its state. Printed by `room add`, `remove`, `promote`, `demote`, `ban`,
+   * A requested change to a room, and its state. Printed by `room add`, `remove`, `promote`, `demote`, `ban`,
    * `unban`, `policy`, `transfer` and `admit`, and by `listen`.
    */
   change: {
@@ -2800,13 +2848,13 @@ export interface AbuseReport {
 
 /** An account that was deleted. */
 export interface AccountDeleted {
-  /** The alias. No account gets it again. */
+  /** The alias. It is never given to another account. */
   alias: Alias;
   /** The account. */
   account: AccountId;
-  /** When it was deleted. */
+  /** When the account was deleted. */
   deleted: Millis;
-  /** The folder that still has the history; `null` if it was deleted, and in JSON-RPC. */
+  /** The folder that still contains the history; `null` if the folder was deleted, and always `null` in JSON-RPC. */
   vault: string | null;
 }
 
@@ -2817,30 +2865,30 @@ export type AccountId = string;
 export interface AccountStatus {
   /** How far the profile is. */
   phase: Phase;
-  /** Why the vault did not open the last time, or has closed by itself. */
+  /** Why the vault failed to open last time, or closed unexpectedly. */
   why: ClosedReason | null;
 }
 
 export interface AccountSummaries {
-  /** In the order in which they were added. */
+  /** The accounts, in the order in which they were added. */
   accounts: AccountSummary[];
 }
 
-/** An account of the window. */
+/** An account in the app. */
 export interface AccountSummary {
-  /** The name of its profile. */
+  /** The name of the account's profile. */
   profile: string;
-  /** `new` until its first run is finished, then `open` or `locked`. */
+  /** `new` until the account's setup is complete, then `open` or `locked`. */
   phase: Phase;
-  /** Its address, if the vault was ever open in this window. */
+  /** The account's address, if its vault has ever been open in this app. */
   address: string | null;
-  /** The person's name, while the vault is open. */
+  /** The user's name, while the vault is open. */
   name: string | null;
-  /** The small picture as base64url, while the vault is open. */
+  /** The profile picture's thumbnail in base64url, while the vault is open. */
   picture: string | null;
-  /** Number of requests, and of chats that wait for the person. */
+  /** Number of message requests, plus the number of chats that need the user's attention. */
   unread: number;
-  /** The profile that leaves the window when this new one is open. */
+  /** The profile to remove from the app once this new profile's vault is open. */
   replaces: string | null;
 }
 
@@ -2865,32 +2913,32 @@ export interface Applicant {
 
 /** A file of a message. */
 export interface Attachment {
-  /** Number of the file in its message, from 1. */
+  /** Number of the file in its message, starting at 1. */
   number: number;
-  /** Name, as the sender wrote it. Never use it as a path. */
+  /** File name, as given by the sender. Never use it as a path. */
   name: string;
   /** Media type, such as `image/jpeg`, according to the sender. */
   media_type: string;
   /** Length, bytes. */
   size: number;
-  /** Width as shown, pixels. */
+  /** Display width, in pixels. */
   width?: number;
-  /** Height as shown, pixels. */
+  /** Display height, in pixels. */
   height?: number;
-  /** Duration, milliseconds. */
+  /** Duration, in milliseconds. */
   duration_ms?: number;
   /** Whether it is a voice message. */
   voice?: boolean;
   /** Loudness of a recording over its duration: one byte for each part, from silent to loud. */
   waveform?: Base64;
-  /** Whether the sender wants it to be deleted after it was opened. */
+  /** Whether it is a view-once file, which the sender wants deleted after it is opened. */
   once?: boolean;
   /** Whether the message contains a preview of it. */
   preview?: boolean;
-  /** Time until which relays keep it. Absent until it was uploaded. */
+  /** Time until which relays keep the file. Absent until the file is uploaded. */
   expires?: Millis;
   /**
-   * The reference to the file with its secret, encoded as in a message. Only exports have it, so that an import can
+   * The file reference with its secret, encoded as in a message. Only exports include it, so that an import can
    * download the file.
    */
   reference?: Base64;
@@ -2898,35 +2946,35 @@ export interface Attachment {
 
 /** The relays of the current chats. A former relay may have kept what it has seen. */
 export interface Audit {
-  /** The relays, the own one first. */
+  /** The relays, with this account's relay first. */
   relays: AuditedRelay[];
-  /** Warnings about the conduct of relays. */
+  /** Warnings about the behaviour of relays. */
   notices: AuditWarning[];
-  /** Domains for which the own relay names other keys than they do themselves. */
+  /** Domains for which this account's relay reports keys that differ from those the domain publishes. */
   contradicted: Domain[];
   /** Groups that follow a team, or are in the directory. */
   groups: AuditedGroup[];
 }
 
-/** A warning about the conduct of a relay. */
+/** A warning about the behaviour of a relay. */
 export interface AuditWarning {
   /** What has happened. */
   notice: ChatNotice;
-  /** The name of its account, if that is another person. */
+  /** The display name of the account concerned, if that is another person. */
   shown: ShownName | null;
   /** The warning in English. */
   text: string;
 }
 
-/** A group into which a relay can bring people. */
+/** A group to which a relay can add people. */
 export interface AuditedGroup {
   /** The room. */
   room: RoomId;
   /** Its name. */
   name: string;
-  /** The relays whose teams it follows. They name its members. */
+  /** The relays whose teams the group follows. These relays choose its members. */
   named_by: Domain[];
-  /** Whether this account has given its name, its description and an invite link to its own relay. */
+  /** Whether this account has given the group's name, description and an invite link to its own relay. */
   listed: boolean;
 }
 
@@ -2934,11 +2982,11 @@ export interface AuditedGroup {
 export interface AuditedRelay {
   /** Its domain. */
   domain: Domain;
-  /** What it is to this account. */
+  /** The relay's roles for this account. */
   roles: RelayRole[];
-  /** The chats that it sees. It does not learn the names of groups, unless they are in its directory. */
+  /** The chats that the relay sees. It does not learn the names of groups, unless they are listed in its directory. */
   chats: SeenChat[];
-  /** The other people whom it sees in them: an alias, or the account's id where no alias is known. */
+  /** The other people that the relay sees in those chats, by alias, or by account id if no alias is known. */
   people: string[];
 }
 
@@ -2946,18 +2994,18 @@ export interface AuditedRelay {
 export type BackupAction =
   /** It was written. */
   | 'written'
-  /** It was checked, and can be restored. */
+  /** The backup was verified, and can be restored. */
   | 'verified'
-  /** It was restored. */
+  /** The backup was restored. */
   | 'restored';
 
 /** Files of the messages in a backup. A file that is in several messages counts once. */
 export interface BackupFiles {
-  /** Number of files that the backup contains. */
+  /** Their encrypted size, in bytes. */
   included: number;
   /** Their encrypted size, bytes. */
   bytes: number;
-  /** Number of files that it does not contain: the device did not have them, or they were left out. */
+  /** Number of files that the backup does not contain, because the device did not have them or they were left out. */
   missing: number;
 }
 
@@ -2976,15 +3024,15 @@ export type Base64 = string;
 export interface Block {
   /** What it is. */
   kind: BlockKind;
-  /** Number of quotes that it is in. */
+  /** Number of quotes that the block is nested in. */
   quote: number;
-  /** Number of lists that it is in: 1 for an item of the outermost list, 0 for all that is no item. */
+  /** Number of lists that the block is nested in: 1 for an item of the outermost list, 0 if it is not a list item. */
   level: number;
-  /** What stands before an item: `•`, or its number as typed, such as `3.`. */
+  /** The marker of a list item: `•`, or its number as typed, such as `3.`. */
   marker?: string;
-  /** The language that the author named for a block of code. */
+  /** The language that the author specified for a code block. */
   language?: string;
-  /** Its text. A paragraph without spans is an empty line. */
+  /** The block's text. A paragraph without spans is an empty line. */
   spans: Span[];
 }
 
@@ -2999,7 +3047,7 @@ export type BlockKind =
 
 /** People who get the same message, each in a direct chat. */
 export interface BroadcastList {
-  /** Name of the list, known to this account's devices only. */
+  /** Name of the list. Only this account's devices know it. */
   list: string;
   /** Recipients. */
   people: Alias[];
@@ -3030,81 +3078,82 @@ export type ChangeStatus = RoomChange & {
 
 /** A group, all direct rooms with one person, or the notes to self. */
 export interface Chat {
-  /** Identifies it. Methods take it as `with` and `to`. */
+  /** Identifies the chat. Pass it to methods as `with` or `to`. */
   key: Conversation;
   /**
-   * Sort key: the list is in ascending order of these strings. Pinned chats are first and archived ones last;
-   * within each part the last used one is first. Chats without messages have equal keys, and keep their order.
+   * Sort key: the list is in ascending order of these strings. Pinned chats come first and archived chats last;
+   * within each section, the most recently used chat comes first. Chats without messages have equal keys, and keep
+   * their order.
    */
   order: string;
-  /** What it is called; `null` for a group without a name. */
+  /** The chat's name; `null` for an unnamed group. */
   name: ShownName | null;
-  /** Kind of its rooms. */
+  /** Kind of the chat's rooms. */
   kind: RoomKind;
   /** Alias of the other person of a direct chat. */
   alias: Alias | null;
   /** Account of the other person of a direct chat. */
   account: AccountId | null;
-  /** Its rooms. A direct chat has none before its first message, and may have several. */
+  /** The chat's rooms. A direct chat has none before its first message, and may have several. */
   rooms: RoomId[];
-  /** State of the room that is in use, or else of the last used one. */
+  /** State of the room that is in use, or else of the most recently used room. */
   state: RoomState;
-  /** Reason of the state. */
+  /** Reason for the state. */
   reason: string | null;
-  /** Actions on its messages that its state, its rules or the user's role rule out. */
+  /** Message actions that are unavailable because of the chat's state, its rules or the user's role. */
   disabled: MessageAction[];
   /** Number of members. */
   members: number;
   /** Number of unread messages. */
   unread: number;
-  /** Whether it was marked as unread. */
+  /** Whether the chat was marked as unread. */
   marked_unread: boolean;
-  /** The last message, also if it waits to be sent or has failed. */
+  /** The last message, even if it is waiting to be sent or has failed. */
   last: MessageView | null;
-  /** Time at which the other person of a direct chat was connected last. */
+  /** Time at which the other person in a direct chat was last online. */
   last_seen: Millis | null;
-  /** Time until which it is muted; `null` if that is over. */
+  /** Time until which the chat is muted; `null` if it is not muted. */
   muted_until: Millis | null;
-  /** Whether it is archived. */
+  /** Whether the chat is archived. */
   archived: boolean;
-  /** The unfinished text, or an empty one. */
+  /** The text of the draft; empty if there is none. */
   draft: string;
-  /** The `local` of the message that the draft answers. */
+  /** The `local` of the message that the draft replies to. */
   draft_reply_to?: number;
   /**
-   * Whether it belongs in the list. `chats` with `only` also returns the chat with a person that was removed, or
-   * has not begun.
+   * Whether the chat belongs in the chat list. `chats` with `only` also returns a direct chat that was removed from
+   * the list, or has not started yet.
    */
   listed: boolean;
-  /** Whether it is pinned to the top of the list. */
+  /** Whether the chat is pinned to the top of the list. */
   pinned: boolean;
-  /** Whether these are the notes to self. Their `key` is the own alias. */
+  /** Whether this is the Note to self chat. Its `key` is this account's alias. */
   is_self: boolean;
   /** The user's role in a group: `member`, `admin` or `owner`. */
   role?: GroupRole;
   /**
-   * Whether the user can send a message. Not to a person who is blocked or deleted, not in a group that is over,
-   * and not where the rules need a higher role.
+   * Whether the user can send a message. False if the other person is blocked or deleted, if the group has ended,
+   * or if the rules require a higher role.
    */
   may_write: boolean;
   /** Number of unread messages that mention the user. They count even if the chat is muted. */
   mentions: number;
-  /** Number of people who wait for the user to let them in. */
+  /** Number of join requests that are waiting for the user's decision. */
   applicants: number;
   /** Whether the user is asked to follow a move of the group. */
   move_offered: boolean;
-  /** Number of own messages that have failed. */
+  /** Number of outgoing messages that have failed. */
   failed: number;
   /**
-   * Whether the other person has neither accepted nor answered the first message, as far as this device knows.
-   * Never for a colleague.
+   * Whether the other person has neither accepted nor replied to the first message, as far as this device knows.
+   * Never true for a colleague.
    */
   awaits_acceptance: boolean;
-  /** Whether it is a chat from another program that can only be read. Its `state` is `left`. */
+  /** Whether this is a read-only chat that was imported from another messenger. Its `state` is `left`. */
   imported: boolean;
 }
 
-/** A line in a chat about a move, a team, a loss or a relay's conduct. */
+/** A system message in a chat about a move, a team, lost messages or a relay's behaviour. */
 export type ChatNotice =
   /** An account has a new address. */
   | {
@@ -3136,7 +3185,7 @@ export type ChatNotice =
       /** The person. */
       account: AccountId;
     }
-  /** A member has moved, and waits for an admin. */
+  /** A member has moved, and is waiting for an admin. */
   | {
       notice: 'needs-admin';
       /** The member. */
@@ -3147,10 +3196,10 @@ export type ChatNotice =
       notice: 'readmission';
       /** The admin who changed it. */
       account: AccountId;
-      /** Whether they need an admin now. */
+      /** Whether such members must now be readmitted by an admin. */
       by_admin: boolean;
     }
-  /** Messages were lost on their way. The line disappears when they have come. */
+  /** Messages were lost in transit. This notice disappears when they arrive. */
   | {
       notice: 'missing';
       /** Their author. */
@@ -3158,7 +3207,7 @@ export type ChatNotice =
       /** Their number. */
       count: number;
     }
-  /** A relay did not show a change of an account's devices. */
+  /** A relay withheld a change to an account's devices. */
   | {
       notice: 'withheld';
       /** The account. */
@@ -3166,12 +3215,12 @@ export type ChatNotice =
       /** Its relay. */
       relay: Domain;
     }
-  /** There are two versions of an account's list of devices. */
+  /** There are two conflicting versions of an account's device list. */
   | {
       notice: 'forked';
       /** The account. */
       account: AccountId;
-      /** Whether the recovery code has decided between them. */
+      /** Whether the conflict was resolved with the recovery phrase. */
       decided: boolean;
     }
   /** A relay has given one address to two accounts. */
@@ -3185,7 +3234,7 @@ export type ChatNotice =
       notice: 'teams';
       /** The owner who changed them. */
       account: AccountId;
-      /** Their names; empty for none. */
+      /** The names of the teams; empty if the group follows none. */
       teams: string[];
     }
   /** People have joined the group because they are in a team. */
@@ -3193,22 +3242,22 @@ export type ChatNotice =
       notice: 'joined-with-team';
       /** One of them. */
       account: AccountId;
-      /** Number of the others. */
+      /** Number of additional people. */
       others: number;
       /** Name of the team. */
       team: string;
     }
-  /** Members have left the team with which they came. An admin's device removes them. */
+  /** Members have left the team through which they joined. An admin's device removes them. */
   | {
       notice: 'left-team';
       /** One of them. */
       account: AccountId;
-      /** Number of the others. */
+      /** Number of additional people. */
       others: number;
       /** Name of the team. */
       team: string;
     }
-  /** The group had no owner left, and a member continues it. */
+  /** The group had no owner left, so a member took it over. */
   | {
       notice: 'inherited';
       /** The new owner. */
@@ -3222,7 +3271,7 @@ export type ChatNotice =
       /** Start of the suspension. */
       since: Millis;
     }
-  /** Messages were lost on their way, and their author cannot repeat them. */
+  /** Messages were lost in transit, and their author cannot resend them. */
   | {
       notice: 'unavailable';
       /** Their author. */
@@ -3235,8 +3284,8 @@ export type ChatNotice =
       notice: 'ownerless';
     }
   /**
-   * A plain member says that the group follows teams. This device of an owner has not heard that from an admin, so
-   * it adds and removes nobody until the user chooses the teams.
+   * An ordinary member says that the group follows teams, but no admin has confirmed that to this device, which
+   * belongs to an owner. The device adds and removes no one until the user chooses the teams.
    */
   | {
       notice: 'teams-unconfirmed';
@@ -3251,7 +3300,10 @@ export type ChatNotice =
       /** The member. */
       account: AccountId;
     }
-  /** Members have given no sign since the group moved. They are offline, or have not agreed to follow. */
+  /**
+   * Nothing has been heard from these members since the group moved. They are offline, or have not agreed to
+   * follow.
+   */
   | {
       notice: 'not-arrived';
       /** Their addresses. */
@@ -3264,46 +3316,52 @@ export type ChatNotice =
       hub: Domain;
     }
   /**
-   * A member went on writing without this account, because an outage or a restore had kept its addition from their
-   * device.
+   * A member kept sending messages without this account, because an outage or a restore had kept their device from
+   * learning that this account had joined.
    */
   | {
       notice: 'left-out';
       /** The author. */
       account: AccountId;
     }
-  /** This device went on writing without new members, because it did not know of their addition yet. */
+  /** This device kept sending messages without some new members, because it did not know yet that they had joined. */
   | {
       notice: 'written-without';
       /** One of them. */
       account: AccountId;
-      /** Number of the others. */
+      /** Number of additional people. */
       others: number;
     }
   /**
-   * A member has seen a removal that does not count for this device, and sends nothing until an admin removes or
-   * adds the person.
+   * A member has seen a removal that this device does not consider valid. That member sends nothing until an admin
+   * removes or adds the person.
    */
   | {
       notice: 'removal-disputed';
       /** The person. */
       account: AccountId;
-      /** The first member who has said so. */
+      /** The first member who reported it. */
       witness: Alias;
     }
-  /** People whom this device has not listed were invited to the group's new hub, as members from before the move. */
+  /**
+   * People who were not on this device's member list were invited to the group's new hub, as members from before
+   * the move.
+   */
   | {
       notice: 'arrived';
       /** One of them. */
       account: AccountId;
-      /** Number of the others. */
+      /** Number of additional people. */
       others: number;
     }
-  /** Messages that were sent to an earlier device of this account cannot be sent to this one, as after a recovery. */
+  /**
+   * Messages that were sent to an earlier device of this account cannot be resent to this device, for example after
+   * a recovery.
+   */
   | {
       notice: 'earlier-messages-lost';
     }
-  /** A notice of a newer version. */
+  /** A notice from a newer version. */
   | {
       notice: 'unknown';
     };
@@ -3330,7 +3388,7 @@ export interface Colleague {
   alias: Alias;
   /** Their account. */
   account: AccountId;
-  /** The name that their organisation gives them. That of a partner comes with the address. */
+  /** The name that their organisation gives them. For someone at a partner relay, it comes with the address. */
   shown: ShownName | null;
 }
 
@@ -3353,7 +3411,7 @@ export type ContactState =
 export type ContactStatus =
   /** The account may send direct messages to this one. */
   | 'contact'
-  /** Known from a common room or a look-up. */
+  /** Known from a shared room or a lookup. */
   | 'known'
   /** Blocked. */
   | 'blocked';
@@ -3396,9 +3454,9 @@ export interface DeliveryLine {
   local: number;
   /** `sealed`, `accepted` or `failed`. */
   state: MessageState;
-  /** Its room, if it has one. */
+  /** The message's room, if it has one. */
   room: RoomId | null;
-  /** Stable code of the reason. */
+  /** Stable code for `reason`. */
   code: string | null;
   /** Why it failed. */
   reason: string | null;
@@ -3413,13 +3471,13 @@ export type DeliveryState =
   /** The recipient has read it. */
   | 'read';
 
-/** The state of the profile and of the program. */
+/** The state of the profile and the app. */
 export type DesktopStatus = AccountStatus & {
-  /** The settings of the window. */
+  /** The app's settings. */
   settings: SettingValues;
   /** The relay's URL for a new account, from `--relay`. */
   relay: string | null;
-  /** The version of the program. */
+  /** The app's version. */
   version: string;
 };
 
@@ -3427,7 +3485,7 @@ export type DesktopStatus = AccountStatus & {
 export interface Device {
   /** Id of the device. */
   device: DeviceId;
-  /** Name that the user gave the device. It is known to this account's devices only. */
+  /** Name that the user gave the device. Only this account's devices know it. */
   name: string | null;
   /** True for the device of this vault. */
   own: boolean;
@@ -3474,17 +3532,17 @@ export interface DraftFiles {
   files: Upload[];
 }
 
-/** An emoji with its name in a language. */
+/** An emoji with its name in the requested language. */
 export interface Emoji {
   /** The emoji itself, without a skin tone. */
   emoji: string;
-  /** Its name, such as "red heart". */
+  /** The emoji's name, such as "red heart". */
   name: string;
-  /** Its short names, such as `heart`. They are the same in all languages. */
+  /** The emoji's short names, such as `heart`. They are the same in all languages. */
   short_names: string[];
-  /** Where a picker lists it. */
+  /** The category under which an emoji picker lists it. */
   category: EmojiCategory;
-  /** The version of Unicode Emoji that has added it, times ten. Older fonts cannot draw it. */
+  /** The Unicode Emoji version that introduced it, multiplied by ten. Older fonts cannot display it. */
   version: number;
   /** The emoji in the five skin tones from light to dark, if it has them. */
   skin_tones: string[];
@@ -3511,16 +3569,16 @@ export type EmojiCategory =
   /** Flags. */
   | 'flags';
 
-/** What the user has chosen in the emoji picker. */
+/** The user's choices in the emoji picker. */
 export interface EmojiChoices {
-  /** The emoji that were used last, newest first. */
+  /** The recently used emoji, newest first. */
   recent: string[];
-  /** From 1, light, to 5, dark; 0: none. */
+  /** The skin tone, from 1 (light) to 5 (dark), or 0 for none. */
   skin_tone: number;
 }
 
 export interface EmojiList {
-  /** The emoji. The best match is the first. */
+  /** The emoji, best match first. */
   emoji: Emoji[];
 }
 
@@ -3546,7 +3604,7 @@ export type Epoch = number;
 
 /** A chat in an export. */
 export interface ExportedChat {
-  /** Its number in this export, from 1. */
+  /** The chat's number in this export, starting at 1. */
   number: number;
   /** Its name. */
   name: string | null;
@@ -3556,23 +3614,26 @@ export interface ExportedChat {
   first: Millis;
   /** The latest time. */
   last: Millis;
-  /** Number of files that the export has. */
+  /** Number of files that are in the export. */
   files: number;
-  /** Their size, bytes. */
+  /** Their size, in bytes. */
   bytes: number;
-  /** Number of files that it lacks. */
+  /** Number of files that are missing from the export. */
   missing_files: number;
-  /** The `key` of the chat that continues it since an earlier import. It is the default. */
+  /** The `key` of the chat into which an earlier import put these messages. It is the default destination. */
   into: string | null;
-  /** The `key` of a chat with the same name. It is only a proposal. */
+  /** The `key` of a chat with the same name. This is only a suggestion. */
   proposed: string | null;
-  /** Whether an earlier import has made it a chat of its own. In another place it would be here twice. */
+  /**
+   * Whether an earlier import created a separate chat for it. Importing it into another chat would duplicate its
+   * messages.
+   */
   is_here: boolean;
 }
 
 /** How the files of a message are sent. */
 export interface FileOptions {
-  /** Sends pictures as files, in their full size. */
+  /** Sends pictures as files, at full size. */
   as_file?: boolean;
   /** Sends the files unchanged, with their metadata. */
   original?: boolean;
@@ -3586,13 +3647,13 @@ export interface FilePartLine {
   message: number;
   /** Number of the file in the message. */
   file: number;
-  /** Name, as the sender wrote it. */
+  /** File name, as given by the sender. */
   name: string;
   /** Media type, according to the sender. */
   media_type: string;
-  /** Length of the whole file, bytes. */
+  /** Length of the whole file, in bytes. */
   size: number;
-  /** Position in the file, bytes. */
+  /** Position in the file, in bytes. */
   offset: number;
   /** The content from `offset` on. Empty at the end of the file. */
   bytes: Base64;
@@ -3611,7 +3672,7 @@ export type GroupRole =
 export interface HistoryProgress {
   /** True if this device receives the history, false if it sends it. */
   incoming: boolean;
-  /** Transferred part, percent. */
+  /** Percentage transferred. */
   percent: number;
 }
 
@@ -3619,40 +3680,43 @@ export interface HistoryProgress {
 export interface ImportCounts {
   /** Number of new messages. */
   added: number;
-  /** Number of messages that the vault already had. */
+  /** Number of messages that were already in the vault. */
   known: number;
-  /** Number of files that are damaged in the export. */
+  /** Number of damaged files in the export. */
   damaged_files: number;
 }
 
-/** What an export of another program contains. */
+/** The contents of an export from another messenger. */
 export interface ImportPreview {
   /** The program. */
   program: string;
-  /** The ways to read its dates, if the user has to choose one. Then all other fields are empty. */
+  /**
+   * The possible readings of the export's dates, if the user has to choose one. In that case, all other fields are
+   * empty.
+   */
   dates: DateChoice[];
   /** The chats that have messages. */
   chats: ExportedChat[];
   /** The names of the authors, by their ids in the export. */
   people: Record<string, string>;
-  /** The id of the user, if the export says it. */
+  /** The id of the user, if the export specifies it. */
   me: string | null;
   /** Number of lines and records that were not understood. */
   problems: number;
-  /** The first of them, in words. */
+  /** Descriptions of the first few problems. */
   first_problems: string[];
 }
 
 /** The progress of an import. */
 export interface ImportProgress {
-  /** Number of messages that are done. */
+  /** Number of messages processed so far. */
   done: number;
-  /** Number of all messages. It is 0 when the import has ended. */
+  /** Total number of messages. It is 0 when the import has ended. */
   total: number;
 }
 
 export interface InvitedPerson {
-  /** The only alias that it registers; `null` if its holder chooses one. */
+  /** The only address that the invitation can register, or `null` if the invited person may choose one. */
   alias: Alias | null;
 }
 
@@ -3660,7 +3724,7 @@ export interface InvitedPerson {
 export interface Join {
   /** The link. */
   link: string;
-  /** Alias of the account that made the link and answers requests. */
+  /** Alias of the account that created the link and handles its join requests. */
   maker: Alias;
   /** Current state. */
   state: JoinState;
@@ -3674,9 +3738,9 @@ export interface Join {
   reason: string | null;
 }
 
-/** State of following an invite link. */
+/** State of an attempt to join through an invite link. */
 export type JoinState =
-  /** The maker of the link has not answered yet. */
+  /** The creator of the link has not responded yet. */
   | 'asking'
   /** An admin has to decide. */
   | 'waiting'
@@ -3684,9 +3748,9 @@ export type JoinState =
   | 'admitted'
   /** This account is a member of the room. */
   | 'joined'
-  /** The request was refused. The reason is given separately. */
+  /** The request was declined. The reason is given separately. */
   | 'refused'
-  /** Nobody answered within the retention time of relays. */
+  /** No one responded within the relays' retention time. */
   | 'unanswered';
 
 /** Type of a parameter. */
@@ -3718,11 +3782,11 @@ export type Kind =
   /** A boolean. */
   | 'flag';
 
-/** A backup that was written. */
+/** A saved backup. */
 export interface LastBackup {
-  /** The path of its file, or only the name if the browser has saved it. */
+  /** The path of the backup file, or only its name if the browser saved it. */
   file: string;
-  /** Milliseconds since 1970. */
+  /** When the backup was created, in milliseconds since 1970. */
   written: number;
 }
 
@@ -3730,12 +3794,12 @@ export interface LastBackup {
 export interface LinkOffer {
   /** The code to type. */
   code: string;
-  /** The content of its QR code. */
+  /** The content of the QR code. */
   scan: string;
 }
 
 export interface LinkOpened {
-  /** Whether a program has opened it. */
+  /** Whether the link was opened. */
   opened: boolean;
 }
 
@@ -3748,7 +3812,7 @@ export interface LinkPreview {
   url: string;
   /** The title of the page. */
   title: string;
-  /** Its description. */
+  /** The room's description. */
   description?: string;
   /** A small JPEG picture. */
   picture?: Base64;
@@ -3808,7 +3872,7 @@ export interface Message {
    */
   written: Millis | null;
   /**
-   * Orders messages that were written in the same millisecond, the lowest first. If it is equal, too, `local`
+   * Orders messages that were written in the same millisecond, lowest first. If this value is also equal, `local`
    * decides.
    */
   tie_break: number;
@@ -3816,15 +3880,15 @@ export interface Message {
   text: string | null;
   /** State. */
   state: MessageState;
-  /** Reason why it waits, or why sending or decryption failed. */
+  /** Why the message is waiting, or why sending or decryption failed. */
   reason: string | null;
   /** Whether it is unread. */
   unread: boolean;
-  /** Whether it was imported from a file. Then its author and content are not authenticated. */
+  /** Whether the message was imported from a file. If so, its author and content are not authenticated. */
   imported: boolean;
   /** Kind of entry: a text, or an event in the room. */
   kind: MessageKind;
-  /** Event in the room. The text describes it in words. */
+  /** Event in the room. `text` describes it as a sentence. */
   news: RoomEvent | null;
   /** Delivery of an outgoing message. `null` if the recipients do not send receipts, and in events and exports. */
   receipts: ReceiptCounts | null;
@@ -3846,40 +3910,49 @@ export interface Message {
   files?: Attachment[];
   /** Time of the last edit. */
   edited: Millis | null;
-  /** Time at which it was deleted for everybody. Then it has no text. */
+  /** Time at which the message was deleted for everyone. A deleted message has no text. */
   deleted: Millis | null;
-  /** Whether an admin of the group has deleted it, and not its author. */
+  /** Whether the message was deleted by a group admin rather than by its author. */
   moderated?: boolean;
-  /** Whether it is pinned for everybody. */
+  /** Whether the message is pinned for everyone. */
   pinned: boolean;
   /** Whether the user has starred it. */
   starred: boolean;
-  /** Seconds until it disappears after it was read, if it does. */
+  /** For a disappearing message, the seconds until it disappears after it was read. */
   timer: number | null;
   /** Time at which it disappears, once that is known. */
   expires: Millis | null;
-  /** Whether it was sent as a poll. Then its text is a question, with a numbered answer on each line below it. */
+  /**
+   * Whether the message was sent as a poll. If so, its text is a question, followed by one numbered answer per
+   * line.
+   */
   is_poll?: boolean;
   /** Number of messages that reply to it directly. */
   replies: number;
-  /** Stable code of `reason`, if it has failed. Absent if an earlier version or an import has stored the failure. */
+  /**
+   * Stable code for `reason`, if the message has failed. Absent if the failure was stored by an earlier version or
+   * by an import.
+   */
   failure?: string;
   /** The preview of a link in its text. */
   preview?: LinkPreview;
-  /** Whether its view-once files were opened. They are gone then, and so is its text. */
+  /** Whether the message's view-once files were opened. If so, the files and the text are gone. */
   opened?: boolean;
   /** The known people whom its text or its quote mentions with `@`. */
   mentions?: Mention[];
   /**
-   * Display names of the people in its event, quote, reactions, votes and mentions, by account. A person whose
-   * address is not known yet has none: call them "somebody".
+   * Display names of the people in the message's event, quote, reactions, votes and mentions, by account. A person
+   * whose address is not known yet has no entry: show them as "somebody".
    */
   names: Record<AccountId, ShownName>;
-  /** In the result of a search: the name of the file by which it was found, if its text alone does not match. */
+  /** In search results: the file name that matched, if the text alone does not match. */
   matched_file?: string;
-  /** What a system message without `news` says. */
+  /** The content of a system message that has no `news`. */
   notice?: ChatNotice;
-  /** The other program from which it was imported. Such a message has no `account`, and only this account has it. */
+  /**
+   * The messenger from which the message was imported. Such a message has no `account`, and only this account has a
+   * copy.
+   */
   origin?: Origin;
 }
 
@@ -3905,28 +3978,28 @@ export type MessageAction =
   | 'retry'
   /** The method `receipts`. */
   | 'receipts'
-  /** The method `delete`, for an own message. */
+  /** The method `delete`, for one of this account's messages. */
   | 'delete'
-  /** The method `delete`, for another member's message in a group. It needs the role of an admin. */
+  /** The method `delete`, for another member's message in a group. It requires the admin role. */
   | 'moderate'
   /** The method `delete` with `here`. */
   | 'delete-here';
 
 /** What a message shows. */
 export type MessageContent =
-  /** Its `text`, and its `files` if it has any. */
+  /** The message's `text`, and its `files` if it has any. */
   | 'text'
-  /** Its `files`, which have no caption. If it is `opened`, a note that they are gone. */
+  /** The message's `files`, which have no caption. If it is `opened`, a note that the files are gone. */
   | 'files'
   /** Its `poll`. */
   | 'poll'
-  /** An event in the room: `news`, or in words `text`. */
+  /** An event in the room: `news` has it as data, and `text` as a sentence. */
   | 'event'
-  /** A note that it was deleted for everybody. */
+  /** A note that the message was deleted for everyone. */
   | 'deleted'
-  /** A note that it could not be decrypted, with the `reason`. */
+  /** A note that the message could not be decrypted, with the `reason`. */
   | 'undecryptable'
-  /** A note that this version cannot show it. */
+  /** A note that this version cannot show the message. */
   | 'unsupported';
 
 /** Id of a message, in lower-case hexadecimal. */
@@ -3947,7 +4020,7 @@ export interface MessageReceipts {
   local: number;
   /** Id of the message, once it is encrypted. */
   id: MessageId | null;
-  /** Room of the message, if it exists already. */
+  /** Room of the message, if it already exists. */
   room: RoomId | null;
   /** Sending state. Recipients get the message only after `accepted`. */
   state: MessageState;
@@ -3965,7 +4038,7 @@ export type MessageState =
   | 'sealed'
   /** Outgoing: stored by the relay. */
   | 'accepted'
-  /** Outgoing: not delivered, or not to everybody. The reason is given separately. */
+  /** Outgoing: not delivered, or not to everyone. The reason is given separately. */
   | 'failed'
   /** Incoming: decrypted. */
   | 'received'
@@ -3999,30 +4072,33 @@ export type MessageUpdateKind =
 
 /** A message, with what a timeline shows of it. */
 export type MessageView = Message & {
-  /** The `key` of its chat. */
+  /** The `key` of the message's chat. */
   chat: Conversation | null;
-  /** Sort key: a timeline is in ascending order of these strings. Only compare it. */
+  /** Sort key: a timeline is in ascending order of these strings. Use it only for comparisons. */
   order: string;
   /** The time to show. */
   time: Millis;
   /** What it shows. */
   content: MessageContent;
-  /** Its `text` with formatting, links and mentions. Absent if it has none: then show `text`. */
+  /**
+   * The message's `text` with formatting, links and mentions. Absent if it has none of these; in that case, show
+   * `text`.
+   */
   blocks?: Block[];
   /**
-   * Its `text` for rows and notifications: without markup, with names for mentions, and with spoilers masked.
-   * Absent if that is `text`.
+   * The message's `text` for list rows and notifications: without markup, with names for mentions, and with
+   * spoilers masked. Absent if it would equal `text`.
    */
   plain?: string;
   /** The same as `plain`, for the quoted text in `answers`. */
   quote_plain?: string;
   /** Question, answers and votes, if `content` is `poll`. */
   poll: Poll | null;
-  /** The reactions by kind, without the votes of a poll. */
+  /** The reactions, grouped by kind. Poll votes are not included. */
   reaction_groups: ReactionGroup[];
-  /** How far an own message has come. */
+  /** Delivery progress of an outgoing message. */
   progress: Progress | null;
-  /** What can be done with it, unless its chat lists the action in `disabled`. */
+  /** The actions available for the message, unless its chat lists an action in `disabled`. */
   actions: MessageAction[];
 };
 
@@ -4041,55 +4117,55 @@ export interface Method {
 /** A time, milliseconds since 1970. */
 export type Millis = number;
 
-/** How far a move has come. */
+/** The outcome of an attempt to move the account. */
 export interface MoveOutcome {
-  /** The account at its new relay, unless that wants a proof. */
+  /** The account at its new relay, unless that relay first requires a code or a sign-in. */
   moved: Moved | null;
-  /** What the new relay wants first. */
+  /** The code or sign-in that the new relay requires first. */
   proof: MoveProof | null;
 }
 
-/** What a move of the account takes along. */
+/** What moves with the account. */
 export interface MovePlan {
-  /** Whether the current relay answers. */
+  /** Whether the current relay responds. */
   relay_answers: boolean;
-  /** Number of chats with one person. */
+  /** Number of direct chats. */
   chats: number;
   /** Number of groups. */
   groups: number;
   /** Number of devices. */
   devices: number;
-  /** Number of the invite links that end, because they are in the relay's directory. */
+  /** Number of invite links that will stop working, because they are in the relay's directory. */
   links: number;
-  /** Whether the vault is an outdated copy. Then the other devices should be revoked. */
+  /** Whether the vault is an outdated copy. If so, the other devices should be revoked. */
   is_copy: boolean;
 }
 
-/** What a relay wants before it takes an account. Repeat the move with the answer. */
+/** The verification that a relay requires before it accepts an account. Repeat the move with the answer. */
 export type MoveProof =
-  /** It sends a one-time code. Answer with `send_code_to`. */
+  /** The relay sends a one-time code. Answer with `send_code_to`. */
   | {
       step: 'address';
-      /** How it can send the code: `email`, `phone`. */
+      /** How the relay can send the code: `email`, `phone`. */
       channels: string[];
     }
-  /** It has sent the code. Answer with `code`. */
+  /** The relay has sent the code. Answer with `code`. */
   | {
       step: 'code';
       /** Where the code was sent. */
       address: string;
     }
-  /** The person signs in at the relay's organisation. Answer with `signing_in`. */
+  /** The user must sign in with the relay's organisation. Answer with `signing_in`. */
   | {
       step: 'sign-in';
       /** The page to open. */
       url: string;
       /** The code to enter there. */
       code: string;
-      /** Time between two answers, milliseconds. */
+      /** Time to wait between two answers, in milliseconds. */
       interval_ms: number;
     }
-  /** The person has not signed in yet. Answer with `signing_in` again. */
+  /** The user has not signed in yet. Answer with `signing_in` again. */
   | {
       step: 'waiting';
     };
@@ -4098,13 +4174,13 @@ export type MoveProof =
 export interface Moved {
   /** The new alias. */
   alias: Alias;
-  /** The chats that have not followed yet. They do so by themselves. */
+  /** The chats that have not followed the move yet. They will follow automatically. */
   waiting: WaitingChat[];
 }
 
-/** A person with the name to show. */
+/** A person with their display name. */
 export type NamedPerson = PeerRef & {
-  /** Their name; `null` while this device knows neither a name nor the address. */
+  /** The display name; `null` while this device knows neither a name nor the address. */
   shown: ShownName | null;
 };
 
@@ -4132,38 +4208,38 @@ export type Notifications =
   | 'off';
 
 export interface NumberToCompare {
-  /** Six digits, which the other device shows too. */
+  /** The six-digit confirmation number, which the other device also shows. */
   number: string;
 }
 
-/** A group that colleagues can join, or apply to. */
+/** A group that colleagues can join, or ask to join. */
 export interface OpenGroup {
   /** Its name. */
   name: string;
-  /** Its description. */
+  /** The room's description. */
   description: string;
-  /** The owner who has listed it. */
+  /** The owner who listed the group. */
   owner: Alias;
-  /** Its invite link. */
+  /** The group's invite link. */
   link: string;
-  /** Whether that owner decides on each applicant. */
+  /** Whether that owner has to approve each join request. */
   approve: boolean;
 }
 
-/** Where a message from another program comes from. Nothing proves any of it. */
+/** The origin of a message that was imported from another messenger. None of this is authenticated. */
 export interface Origin {
-  /** The program, such as `WhatsApp`. */
+  /** The messenger, such as `WhatsApp`. */
   program: string;
-  /** The id of its import. */
+  /** The id of the import. */
   import: string;
-  /** The name of its author there. Absent for the user, and in an event. */
+  /** The author's name in that messenger. Absent for the user's own messages, and for events. */
   author?: string;
-  /** The `author` of the message that it answers. */
+  /** The `author` of the message that it replies to. */
   quoted_author?: string;
 }
 
 export interface OtherProfiles {
-  /** Their names, in the order of the alphabet. */
+  /** The profile names, in alphabetical order. */
   profiles: string[];
 }
 
@@ -4189,9 +4265,9 @@ export interface PastImport {
   name: string;
   /** When it began. */
   time: Millis;
-  /** Whether it has run to its end. If not, importing the export again continues it. */
+  /** Whether the import finished. If not, importing the export again continues it. */
   complete: boolean;
-  /** Number of its messages on this device. */
+  /** Number of messages from this import on this device. */
   messages: number;
 }
 
@@ -4235,11 +4311,11 @@ export interface PersonProfile {
   picture?: Base64;
 }
 
-/** How far a profile is on its way to an open vault. */
+/** The setup state of a profile. */
 export type Phase =
   /** The profile has no vault. */
   | 'new'
-  /** The account is registered, and the person has to note its 24 words. */
+  /** The account is registered, and the user has to write down its recovery phrase. */
   | 'words'
   /** This device is being linked. */
   | 'link'
@@ -4254,7 +4330,7 @@ export interface PictureLine {
   picture?: Base64;
   /** Its media type. */
   media_type: string;
-  /** Whether it is the small version, because the large one cannot be downloaded now. */
+  /** Whether this is the small version, because the large version cannot be downloaded right now. */
   reduced: boolean;
   /** Path of the saved file. */
   path?: string;
@@ -4270,7 +4346,7 @@ export interface Poll {
 
 /** An answer of a poll. */
 export interface PollAnswer {
-  /** Its number, from 1: the `option` of `vote`. */
+  /** The answer's number, starting at 1. Pass it to `vote` as `option`. */
   number: number;
   /** The answer, without its number. */
   text: string;
@@ -4290,7 +4366,7 @@ export interface Presence {
   now: boolean;
 }
 
-/** A small picture of a file. */
+/** A thumbnail of a file. */
 export interface PreviewLine {
   /** The `local` of the message. */
   message: number;
@@ -4307,19 +4383,19 @@ export interface PreviewLine {
 export interface Privacy {
   /** Receipts: which messages arrived, and which were read. */
   receipts: boolean;
-  /** Typing notifications. */
+  /** Typing indicators. */
   typing: boolean;
-  /** Last seen. Only contacts ever get it. */
+  /** Last seen time. It is only ever shared with contacts. */
   last_seen: boolean;
 }
 
 /** What this account shares with others. */
 export type PrivacyLine = Privacy & {
-  /** The conversation, as the command named it; `null` for the general settings. */
+  /** The chat, as it was given in the command; `null` for the general settings. */
   with: string | null;
-  /** Whether links that the user sends get a preview. It is the same in all conversations. */
+  /** Whether links that the user sends get a preview. This setting applies to all chats. */
   link_previews: boolean;
-  /** Whether colleagues need no request, where the relay offers that. It is the same in all conversations. */
+  /** Whether colleagues can skip the message request, if the relay supports that. This setting applies to all chats. */
   colleagues: boolean;
 };
 
@@ -4329,15 +4405,15 @@ export type ProfileLine = PersonProfile & {
   alias: Alias | null;
 };
 
-/** How far an own message has come. */
+/** Delivery progress of an outgoing message. */
 export type Progress =
-  /** The relay does not have it yet. */
+  /** The relay does not have the message yet. */
   | 'waiting'
-  /** It was not delivered, or not to everybody. */
+  /** The message was not delivered, or not to everyone. */
   | 'failed'
-  /** The relay has stored it. */
+  /** The relay has stored the message. */
   | 'sent'
-  /** Every recipient has received it. */
+  /** Every recipient has received the message. */
   | 'delivered'
   /** Every recipient has read it. */
   | 'read';
@@ -4355,8 +4431,8 @@ export type Proof =
   /** The other domain publishes the same relay identity that this account's relay reports. */
   | 'compared'
   /**
-   * The other domain publishes another relay identity than this account's relay reports. Nothing is sent to the
-   * person.
+   * The relay identity that the other domain publishes differs from the one this account's relay reports. Nothing
+   * is sent to the person.
    */
   | 'contradicted'
   /** The user compared the safety number, and it matched. */
@@ -4365,7 +4441,7 @@ export type Proof =
 /** The result of a step. */
 export type ProofResult = RegistrationRules | CodeResponse | Empty | SignInResponse | boolean;
 
-/** A step of what the relay wants from a new person. */
+/** A step in the verification that a relay requires from a new user. */
 export type ProofStep =
   /** `setup.rules`. */
   | 'rules'
@@ -4394,7 +4470,7 @@ export interface QuietTime {
   to: number;
 }
 
-/** Reference to the message that a reply answers. */
+/** Reference to the message that is replied to. */
 export interface Quote {
   /** Id of the quoted message. */
   id: MessageId;
@@ -4411,8 +4487,8 @@ export interface Quoted {
   /** Account of the author. */
   account: AccountId | null;
   /**
-   * Beginning of the current text. For files without a caption, their names; `voice message` and `file to be seen
-   * once` stand for such files.
+   * Beginning of the current text. For files without a caption, this is their names; voice messages appear as
+   * `voice message`, and view-once files as `file to be seen once`.
    */
   text: string | null;
   /** True if the message was deleted. */
@@ -4471,15 +4547,15 @@ export interface RecipientStatus {
   state: DeliveryState;
 }
 
-/** What a backup has not restored. */
+/** What could not be restored from a backup. */
 export interface RecoveryLosses {
-  /** Number of files that the backup lacks; 0 without a backup. */
+  /** The number of attachments that are missing from the backup, or 0 if no backup was used. */
   missing_files: number;
-  /** Whether the backup is damaged among its files. */
+  /** Whether some attachments in the backup are damaged. */
   damaged: boolean;
 }
 
-/** The 24 words of a recovery code. */
+/** A recovery phrase (24 words). */
 export type RecoveryWords = string;
 
 /** A new account. */
@@ -4492,7 +4568,10 @@ export interface Registered {
   device: DeviceId;
   /** URL of the relay. */
   relay_url: string;
-  /** The 24 words, which are shown only here. Empty if the relay had lost the account, and has it again. */
+  /**
+   * The recovery phrase (24 words), which is shown only here. Empty if the account was registered again after the
+   * relay had lost it.
+   */
   recovery_code: string;
 }
 
@@ -4506,13 +4585,13 @@ export interface RegistrationRules {
   channels: string[];
 }
 
-/** What a relay is to an account. */
+/** A relay's role for an account. */
 export type RelayRole =
   /** The account's own relay. */
   | 'home'
-  /** Another relay in a chat of the account. */
+  /** Another relay that takes part in one of the account's chats. */
   | 'other'
-  /** It orders the changes of a chat. */
+  /** The relay orders the changes of a chat. */
   | 'hub';
 
 /** Content of a backup. */
@@ -4523,13 +4602,13 @@ export interface Report {
   account: AccountId;
   /** Time at which the backup was written. */
   created: Millis;
-  /** Age by this device's clock, milliseconds. */
+  /** Age according to this device's clock, in milliseconds. */
   age_ms: number;
   /** Tables in the backup. */
   tables: Contents[];
   /** Files of the messages. */
   files: BackupFiles;
-  /** The damage at which a restore has stopped reading files. The files behind it count as missing. */
+  /** The damage that stopped a restore from reading further files. The files after it count as missing. */
   damage?: string;
 }
 
@@ -4539,7 +4618,7 @@ export interface Request {
   alias: Alias;
   /** Their account. */
   account: AccountId;
-  /** The room to which they invite. */
+  /** The room to which they are inviting this account. */
   room: RoomId;
   /** Kind of the room. Its name is unknown before it is joined. */
   kind: RoomKind;
@@ -4547,13 +4626,13 @@ export interface Request {
   received: Millis;
   /** Whether their relay has confirmed the alias. */
   verified: boolean;
-  /** Number of encrypted messages that wait. */
+  /** Number of encrypted messages that are waiting. */
   waiting: number;
-  /** Reason why the alias could not be confirmed or the room not joined yet. */
+  /** Why the alias could not be confirmed, or why the room could not be joined yet. */
   reason: string | null;
   /**
    * Whether this device was recovered, and the invitation claims that another device of this account was in the
-   * room before. Then it may be a room that this account was in. Nothing proves that.
+   * room before. If so, this account may have been a member of the room, but nothing proves that.
    */
   own_device: boolean;
   /** Known people who are in the room, according to the invitation. */
@@ -4625,14 +4704,14 @@ export type RoomChange =
   /** Changes the room's permissions. Absent fields stay unchanged. */
   | {
       want: 'policy';
-      /** Minimum role for writing. */
+      /** Minimum role for posting. */
       write?: Role;
       /** Minimum role for adding members. */
       add?: Role;
       /** Minimum role for changing name, picture and settings. */
       change?: Role;
     }
-  /** Bans a person: removes them if they are a member, and prevents that they are added again. */
+  /** Bans a person: removes them if they are a member, and prevents them from being added again. */
   | {
       want: 'ban';
       /** The person. */
@@ -4666,7 +4745,7 @@ export interface RoomCreated {
   room: RoomId;
   /** Its name. */
   name: string;
-  /** Whether only admins and owners write in it. */
+  /** Whether only admins and owners can post in the room. */
   announcement: boolean;
   /** Whether the change is only stored on this device so far. */
   queued?: boolean;
@@ -4676,25 +4755,25 @@ export interface RoomCreated {
 
 /** A room with its rules and members. */
 export type RoomDetails = RoomSummary & {
-  /** Its description. */
+  /** The room's description. */
   description: string;
-  /** Whether it has a picture. */
+  /** Whether there is a picture. */
   has_picture: boolean;
   /** The picture, an image file. */
   picture?: Base64;
-  /** Its permissions, and the banned people. */
+  /** The room's permissions and banned people. */
   rules: RoomRules | null;
   /** The members, owners first. */
   people: RoomMember[];
-  /** Changes that wait, oldest first. */
+  /** Pending changes, oldest first. */
   changes: ChangeStatus[];
-  /** The banned people of `rules`, with their names. */
+  /** The banned people in `rules`, with their names. */
   banned: NamedPerson[];
-  /** The people who wait for this device to let them in, in the order in which they asked. */
+  /** The people whose join requests this device has to approve or decline, oldest request first. */
   applicants: NamedPerson[];
-  /** What moves of the group or of its members have left to decide. */
+  /** Decisions that are pending after the group or its members have moved. */
   moves: RoomMoves;
-  /** The teams that it follows, and whether it is in the directory. */
+  /** The teams that the group follows, and whether it is listed in the directory. */
   organisation: RoomTeams;
 };
 
@@ -4753,7 +4832,7 @@ export type RoomEvent =
       news: 'policy';
       /** Account that made the change. */
       by: AccountId | null;
-      /** Minimum role for writing. */
+      /** Minimum role for posting. */
       write: Role;
       /** Minimum role for adding members. */
       add: Role;
@@ -4803,7 +4882,7 @@ export type RoomEvent =
       news: 'deleted';
       /** The deleted account. */
       account: AccountId;
-      /** True if the owner deleted it, false if the operator of its relay did. */
+      /** True if the account's owner deleted it, false if the operator of its relay did. */
       by_owner: boolean;
     };
 
@@ -4819,9 +4898,9 @@ export interface RoomLink {
   id: number;
   /** The room. */
   room: RoomId;
-  /** The link itself. Anyone who has it can follow it. */
+  /** The link itself. Anyone who has it can use it. */
   link: string;
-  /** True if an admin decides on each applicant. */
+  /** True if an admin has to approve each join request. */
   approve: boolean;
   /** Maximum number of people who can join through the link. */
   uses: number | null;
@@ -4851,28 +4930,28 @@ export interface RoomMember {
   devices: number;
   /** True for this account. */
   own: boolean;
-  /** True if the member announced that they leave, and no commit has removed them yet. */
+  /** True if the member has announced that they are leaving, and no commit has removed them yet. */
   leaving: boolean;
   /** Reason why the member's identity is not known yet. */
   reason: string | null;
 }
 
-/** What moves have left to decide in a group. */
+/** Decisions that are pending in a group after a move. */
 export interface RoomMoves {
   /** Offers to continue the group elsewhere. */
   offers: SuccessorOffer[];
   /** Offers that the user has declined, and can still follow. */
   declined?: SuccessorOffer[];
   /**
-   * People who were removed, and whom a move of the group has brought back. Nothing is sent until an admin removes
-   * them, or the user agrees.
+   * People who were removed, but whom a move of the group has brought back. Nothing is sent until an admin removes
+   * them, or the user agrees to continue.
    */
   returned: PeerRef[];
-  /** Members who have moved, and wait for an admin to add their new address. */
+  /** Members who have moved, and are waiting for an admin to add their new address. */
   movers: PeerRef[];
-  /** Whether members who have moved need an admin. */
+  /** Whether members who move must be readmitted by an admin. */
   admin_readmits: boolean;
-  /** The room in which a group that has moved now writes. Relays know it by this id. */
+  /** The room that a moved group now uses. Relays know the group by this id. */
   current_room?: RoomId;
   /** Whether all owners are gone, so that moving the group makes this account its only owner. */
   takes_over?: boolean;
@@ -4898,7 +4977,7 @@ export type RoomProfileLine = RoomProfile & {
 
 /** Permissions of a room, and banned people. */
 export interface RoomRules {
-  /** Lowest role that may write. */
+  /** Lowest role that may post. */
   write: Role;
   /** Lowest role that may add members. */
   add: Role;
@@ -4914,13 +4993,13 @@ export type RoomState =
   | 'founding'
   /** In use. */
   | 'active'
-  /** This device is new in its account, and waits for a member to add it. */
+  /** This device is newly linked, and is waiting for a member to add it. */
   | 'waiting'
-  /** This device cannot take part in it. The reason is given separately. */
+  /** This device cannot take part in the room. The reason is given separately. */
   | 'broken'
-  /** This account has left it. */
+  /** This account has left the room. */
   | 'left'
-  /** This device was removed from it. The reason is given separately. */
+  /** This device was removed from the room. The reason is given separately. */
   | 'removed';
 
 /** A room in the list of rooms. */
@@ -4941,7 +5020,7 @@ export interface RoomSummary {
   epoch: Epoch;
   /** MLS ciphersuite. */
   suite: Suite;
-  /** The relay that orders changes of members. */
+  /** The relay that orders membership changes. */
   hub: Domain;
   /** Number of unread messages. */
   unread: number;
@@ -4949,7 +5028,7 @@ export interface RoomSummary {
   last: Message | null;
   /** Reason for the state. */
   reason: string | null;
-  /** Days after which its messages are deleted from this vault, if they are. */
+  /** Days after which the room's messages are deleted from this vault, if a limit is set. */
   retention_days: number | null;
   /**
    * Time at which the other person of a direct room was connected last, rounded. `null` if one of the two does not
@@ -4958,21 +5037,21 @@ export interface RoomSummary {
   last_seen: Millis | null;
   /** Time until which it is muted. */
   muted_until: Millis | null;
-  /** Whether it is archived. */
+  /** Whether the chat is archived. */
   archived: boolean;
-  /** Whether it was marked as unread. */
+  /** Whether the chat was marked as unread. */
   marked_unread: boolean;
   /** Draft of the next message. */
   draft: string | null;
 }
 
-/** What ties a group to an organisation. */
+/** How a group is connected to an organisation. */
 export interface RoomTeams {
-  /** The teams that it follows. */
+  /** The teams that the group follows. */
   teams: Team[];
-  /** Members who have left their team. They can read until an admin is online. */
+  /** Members who have left their team. They can still read the group until an admin is online. */
   leavers: PeerRef[];
-  /** Whether this device has listed it in the directory. */
+  /** Whether this device has listed the group in the directory. */
   listed: boolean;
 }
 
@@ -5001,7 +5080,7 @@ export interface SavedLine {
 }
 
 export interface Scanned {
-  /** The content of a code in the picture, if there is one. */
+  /** The content of the QR code in the picture, if one was found. */
   text: string | null;
 }
 
@@ -5021,17 +5100,17 @@ export interface SentLine {
   local: number;
   /** The recipient: an alias, or the id of a group. */
   to: string;
-  /** The broadcast list to which it was sent. */
+  /** The broadcast list to which the message was sent. */
   list: string | null;
-  /** Its room, if it has one. */
+  /** The message's room, if it has one. */
   room: RoomId | null;
   /** Its state. */
   state: SentState;
-  /** Its id, once it is encrypted. */
+  /** The message's id, once it is encrypted. */
   id: MessageId | null;
-  /** Stable code of the reason. */
+  /** Stable code for `reason`. */
   code: string | null;
-  /** Why it waits or failed. */
+  /** Why the message is waiting or has failed. */
   reason: string | null;
 }
 
@@ -5048,36 +5127,39 @@ export type SentState =
 export interface SettingValues {
   /** `system`, `light` or `dark`. */
   theme: string;
-  /** Size of the text, percent. */
+  /** The text size, in percent. */
   text_size: number;
-  /** `en`, `de`, or that of the browser. */
+  /** `en`, `de`, or `null` for the browser's language. */
   language: string | null;
   /** What a notification shows. */
   notifications: Notifications;
-  /** Whether the program starts with the desktop. */
+  /** Whether the app starts automatically when the user logs in. */
   autostart: boolean;
-  /** Minutes without a look at the window after which the vault is closed; 0: never. */
+  /** Locks the vault after no window has had the focus for this many minutes. 0 means never. */
   lock_after: number;
-  /** Speed of voice messages, percent. */
+  /** The playback speed of voice messages, in percent. */
   voice_speed: number;
-  /** Texts of notifications and of the tray, in the language of the page. */
+  /** The texts for notifications and the tray menu, in the user's language. */
   texts: Texts;
-  /** The last backup: the file, and when it was written. */
+  /** The file and time of the last backup. */
   backup: LastBackup | null;
-  /** Recent emoji, and the skin tone. */
+  /** The recently used emoji and the preferred skin tone. */
   emoji: EmojiChoices;
 }
 
 /** Display name of a person. */
 export interface ShownName {
   /**
-   * The name that the user gave the person, or else that in the directory, the person's own, or the address. One
-   * line, safe to display.
+   * The first available of: the name that the user gave the person, their name in the directory, their profile
+   * name, and their address. It is a single line, and safe to display.
    */
   name: string;
-  /** The address, if the person has chosen `name`: the alias, or the account while that is unknown. */
+  /**
+   * The address, if the person chose `name` themselves. It is the alias, or the account id while the alias is
+   * unknown.
+   */
   address: string | null;
-  /** Whether `name` is from the directory of the own organisation. */
+  /** Whether `name` comes from the directory of the user's own organisation. */
   colleague?: boolean;
 }
 
@@ -5103,22 +5185,22 @@ export interface SignInStatus {
 export interface Span {
   /** The text to show. A line break is a line feed. */
   text: string;
-  /** Whether it is bold. */
+  /** Whether the text is bold. */
   bold?: boolean;
-  /** Whether it is italic. */
+  /** Whether the text is italic. */
   italic?: boolean;
-  /** Whether it is struck through. */
+  /** Whether the text is struck through. */
   struck?: boolean;
-  /** Whether it is code within a line. */
+  /** Whether the text is inline code. */
   code?: boolean;
-  /** Whether it is hidden until the reader asks for it. */
+  /** Whether the text is hidden until the reader reveals it. */
   spoiler?: boolean;
   /**
-   * Where it leads, in ASCII: an `http`, `https`, `mailto` or `posthouse:` link. If `text` does not say so, the
-   * next span does.
+   * The link target, in ASCII: an `http`, `https`, `mailto` or `posthouse:` link. If `text` does not show the
+   * target, the next span does.
    */
   link?: string;
-  /** The person whom it mentions. Then `text` is `@` and their name. */
+  /** The person mentioned. If this is set, `text` is `@` followed by their name. */
   mention?: SpanMention;
 }
 
@@ -5153,9 +5235,9 @@ export type Suite = '0x0003' | '0x004e';
 
 /** An MLS ciphersuite. */
 export type SuiteName =
-  /** Resists quantum computers. */
+  /** Protects against attacks by quantum computers. */
   | 'post-quantum'
-  /** Admits more devices. */
+  /** Allows more devices in the group. */
   | 'classic';
 
 /** A named list of accounts at a relay. */
@@ -5166,9 +5248,9 @@ export interface Team {
   id: TeamId;
   /** Its name. */
   name: string;
-  /** Number of its accounts, if that is known. */
+  /** Number of accounts in the team, if known. */
   size: number | null;
-  /** Why this device cannot keep a group in line with it. */
+  /** Why this device cannot keep a group in sync with the team. */
   problem: string | null;
   /** The code of that problem. */
   code: string | null;
@@ -5177,31 +5259,31 @@ export interface Team {
 /** Id of a team at its relay, in lower-case hexadecimal. */
 export type TeamId = string;
 
-/** Texts that are shown outside of the page. */
+/** Texts that are shown outside the page, in notifications and the tray menu. */
 export interface Texts {
-  /** Stands in a notification instead of the text of a message. */
+  /** Shown in a notification instead of the message text. */
   message: string;
-  /** Follows the name of a stranger in a notification. */
+  /** Shown after the sender's name in a notification of a message request. */
   request: string;
-  /** Follows the name of somebody who asks to join a group. */
+  /** Shown after the sender's name in a notification of a join request. */
   applicant: string;
-  /** Follows the name of a chat in which a message has failed. */
+  /** Shown after the chat's name when a message could not be sent. */
   failed: string;
-  /** The item of the tray that opens the window. */
+  /** The tray menu item that opens the window. */
   open: string;
-  /** The item of the tray that ends the program. */
+  /** The tray menu item that quits the app. */
   quit: string;
 }
 
 /** Progress of a file that is sent or saved. */
 export interface Transfer {
-  /** Local number of the message; 0 while a file is encrypted, before its message is stored. */
+  /** Local number of the message; 0 while a file is being encrypted, before its message is stored. */
   local: number;
   /** Name of the file. */
   name: string;
-  /** The step. Each one counts from 0. */
+  /** The current step. Each step counts from 0. */
   step: TransferStep;
-  /** Bytes that are done. */
+  /** Bytes processed so far. */
   done: number;
   /** Bytes in total. */
   total: number;
@@ -5209,13 +5291,13 @@ export interface Transfer {
 
 /** Step in the transfer of a file. */
 export type TransferStep =
-  /** It is encrypted, before its message is stored. */
+  /** The file is being encrypted, before its message is stored. */
   | 'encrypting'
   /** It is uploaded. */
   | 'uploading'
-  /** It is downloaded. */
+  /** The file is being downloaded. */
   | 'downloading'
-  /** It is decrypted into the file that the user has named. */
+  /** The file is being decrypted to the path that the user gave. */
   | 'decrypting';
 
 /** A member started or stopped typing. */
@@ -5230,17 +5312,17 @@ export interface TypingUpdate {
   account: AccountId;
   /** True if the member is typing. */
   typing: boolean;
-  /** Validity of this state unless it is repeated, milliseconds. */
+  /** How long this state is valid unless it is repeated, in milliseconds. */
   for_ms: number;
 }
 
-/** A file of a page. */
+/** A file that the page has uploaded. */
 export type Upload = UploadLabel & {
-  /** The id by which methods take it. */
+  /** The id by which methods refer to the upload. */
   id: string;
-  /** Its length, bytes. */
+  /** The file's size in bytes. */
   size: number;
-  /** What `desktop.draft_options` has set. */
+  /** The options set with `desktop.draft_options`. */
   options: FileOptions;
 };
 
@@ -5248,15 +5330,15 @@ export type Upload = UploadLabel & {
 export interface UploadLabel {
   /** The name of the file. */
   name: string;
-  /** Its media type, as the browser knows it. */
+  /** The file's media type, as reported by the browser. */
   media_type: string;
-  /** The key of the chat to whose draft it belongs. */
+  /** The `key` of the chat whose draft the file belongs to. */
   chat: string | null;
-  /** Whether the page has recorded it. */
+  /** Whether the file was recorded in the app. */
   is_recording: boolean;
 }
 
-/** The object `backup` of `posthouse backup verify`. */
+/** The `backup` object, as `posthouse backup verify` prints it. */
 export type VerifiedBackup = {
   type: 'backup';
 } & BackupLine;
@@ -5273,9 +5355,9 @@ export interface Version {
 export interface WaitingChat {
   /** The room. */
   room: RoomId;
-  /** Name of a group. It waits for a member to come online. */
+  /** Name of a group. The group is waiting for a member to come online. */
   name: string | null;
-  /** The other person of a direct chat. It waits for their relay. */
+  /** The other person in a direct chat. The chat is waiting for their relay. */
   peer: Alias | null;
 }
 
@@ -5289,13 +5371,13 @@ export interface WakeHop {
   detail: string;
 }
 
-/** How this device is woken. */
+/** The wake-up settings of this device. */
 export interface WakeLine {
-  /** URL at the push service, or of the gateway; `null` if the device is not woken. */
+  /** URL of the push service or gateway; `null` if wake-ups are off. */
   endpoint: string | null;
   /** Minutes between two wake-ups. */
   every: number;
-  /** Times of each week without wake-ups, minutes from Monday 00:00 UTC. */
+  /** Weekly periods without wake-ups, in minutes from Monday 00:00 UTC. */
   quiet: QuietTime[];
   /** Number of muted rooms that never wake the device. */
   muted_rooms: number;
@@ -5329,8 +5411,8 @@ export interface Whoami {
   /** Time of the registration. */
   registered: Millis;
   /**
-   * Time at which this vault was restored from a backup. Since then it is read-only, because its device does not
-   * belong to the account.
+   * Time at which this vault was restored from a backup. A restored vault is read-only, because its device is not
+   * linked to the account.
    */
   restored: Millis | null;
   /** Time at which this device was revoked. Since then the vault is read-only. */
@@ -5338,6 +5420,6 @@ export interface Whoami {
 }
 
 export interface Words {
-  /** The 24 words, in their order. */
+  /** The 24 words of the recovery phrase, in order. */
   words: string[];
 }
