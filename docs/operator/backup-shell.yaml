@@ -1,4 +1,4 @@
-# A pod with the volume of the backups, and with the tar that `kubectl cp` needs. See backup.md.
+# A helper pod for copying backups. It mounts the backup volume and provides tar, which `kubectl cp` needs. See backup.md.
 apiVersion: v1
 kind: Pod
 metadata:
@@ -16,7 +16,8 @@ spec:
     fsGroupChangePolicy: OnRootMismatch
     seccompProfile: { type: RuntimeDefault }
   terminationGracePeriodSeconds: 1
-  # Only one machine can mount the volume. If no other pod has it, this pod's own label satisfies the rule.
+  # Only one machine can mount the volume, so this pod must run next to any other pod that uses it.
+  # If there is no such pod, this pod's own label satisfies the rule.
   affinity:
     podAffinity:
       requiredDuringSchedulingIgnoredDuringExecution:

@@ -1,5 +1,5 @@
-# One relay with Docker or Podman. Set your domain, then: docker compose up --detach
-# Commands for operators: docker compose exec relay posthouse-relay invite --link
+# A single relay for Docker or Podman. Set your domain, and then run: docker compose up --detach
+# Run operator commands like this: docker compose exec relay posthouse-relay invite --link
 services:
   relay:
     image: &image posthouse-relay:0.4.0-dev
@@ -10,7 +10,7 @@ services:
       POSTHOUSE_HTTP_LISTEN: "[::]:8443"
       POSTHOUSE_HTTP_TRUSTED_PROXIES: ""
       POSTHOUSE_PEERS_LISTEN: "[::]:6481"
-      POSTHOUSE_ACME_AUTHORITY: letsencrypt # with this line you accept its terms
+      POSTHOUSE_ACME_AUTHORITY: letsencrypt # setting this accepts the authority's terms of service
     ports:
       - "443:8443"
       - "6481:6481/tcp"
@@ -25,8 +25,8 @@ services:
     cap_drop: [ALL]
     security_opt: [no-new-privileges]
     ulimits:
-      nofile: 65536 # one for each connection
-  # backup.md says how to take a backup out, and how to restore it.
+      nofile: 65536 # each connection needs a file descriptor
+  # backup.md explains how to copy a backup out and how to restore it.
   backups:
     image: *image
     command: [backup, daily, /backups, --keep=7]
@@ -41,7 +41,7 @@ services:
     cap_drop: [ALL]
     security_opt: [no-new-privileges]
 
-# Without IPv6 in this network, Docker shows all clients that come by IPv6 under one address, and they share its limits.
+# Without IPv6 on this network, all IPv6 clients would appear to have the same address, and would share its limits.
 networks:
   default:
     enable_ipv6: true

@@ -1,7 +1,7 @@
-# One relay in Kubernetes. Set your domain and the image, then: kubectl apply --filename kubernetes.yaml
-# Commands for operators: kubectl exec deployment/posthouse-relay -- posthouse-relay invite --link
+# A single relay in Kubernetes. Set your domain and the image, and then run: kubectl apply --filename kubernetes.yaml
+# Run operator commands like this: kubectl exec deployment/posthouse-relay -- posthouse-relay invite --link
 
-# The configuration is a secret, because it may contain tokens.
+# The configuration is stored in a Secret, because it may contain tokens.
 apiVersion: v1
 kind: Secret
 metadata:
@@ -18,7 +18,7 @@ stringData:
     trusted_proxies = []
 
     [acme]
-    authority = "letsencrypt"               # with this line you accept its terms
+    authority = "letsencrypt"               # setting this accepts the authority's terms of service
 
     [peers]
     listen = "[::]:6481"
@@ -48,7 +48,7 @@ kind: Deployment
 metadata:
   name: posthouse-relay
 spec:
-  # One data folder has one relay: the old one ends before the new one starts.
+  # Only one relay can use a data folder, so the old pod must stop before the new pod starts.
   replicas: 1
   strategy:
     type: Recreate
@@ -70,7 +70,7 @@ spec:
         runAsUser: 10001
         runAsGroup: 10001
         fsGroup: 10001
-        # Otherwise all files would become readable for the group at each start, and the relay refuses such keys.
+        # Without this, Kubernetes would make all files group-readable at every start, and the relay would reject its key file.
         fsGroupChangePolicy: OnRootMismatch
         seccompProfile:
           type: RuntimeDefault
@@ -117,7 +117,7 @@ spec:
               readOnly: true
             - name: data
               mountPath: /var/lib/posthouse
-        # backup.md says how to take a backup out, and how to restore it.
+        # backup.md explains how to copy a backup out and how to restore it.
         - name: backups
           image: posthouse-relay:0.4.0-dev
           args: [backup, daily, /backups, --keep=7]
@@ -148,7 +148,7 @@ metadata:
   name: posthouse-relay
 spec:
   type: LoadBalancer
-  # Keeps the addresses of clients, by which limits count them.
+  # Preserves client IP addresses, which the relay needs for its per-address limits.
   externalTrafficPolicy: Local
   selector:
     app: posthouse-relay

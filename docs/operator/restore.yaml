@@ -1,4 +1,4 @@
-# Restores a backup for kubernetes.yaml. Set the image, and follow backup.md.
+# Restores a backup of the relay in kubernetes.yaml. Set the image, and follow backup.md.
 apiVersion: v1
 kind: Pod
 metadata:

@@ -1,6 +1,7 @@
-# Three nodes behind HAProxy. PostgreSQL and the bucket are your own. See ../cluster.md.
-# Set your domain here and in haproxy.cfg. Put the files that both name into ./secrets, readable for the user 10001.
-# Then: docker compose up --detach; docker compose exec node1 posthouse-relay doctor
+# A cluster of three nodes behind HAProxy. You provide PostgreSQL and the S3 bucket. See ../cluster.md.
+# 1. Set your domain here and in haproxy.cfg.
+# 2. Put the secret files that this file and haproxy.cfg refer to in ./secrets, and make them readable by user 10001.
+# 3. Run: docker compose up --detach; docker compose exec node1 posthouse-relay doctor
 x-environment: &environment
   POSTHOUSE_DOMAIN: a.example
   POSTHOUSE_PUBLIC_URL: https://a.example
@@ -8,15 +9,15 @@ x-environment: &environment
   POSTHOUSE_HTTP_LISTEN: "[::]:8443"
   POSTHOUSE_HTTP_CERTIFICATE: /etc/posthouse/tls.crt
   POSTHOUSE_HTTP_KEY: /etc/posthouse/tls.key
-  POSTHOUSE_HTTP_TRUSTED_PROXIES: private # only the balancer reaches the nodes
+  POSTHOUSE_HTTP_TRUSTED_PROXIES: private # only the load balancer can reach the nodes
   POSTHOUSE_PEERS_LISTEN: "[::]:6481"
-  # Other relays try the port of each node. Only the owner answers.
+  # Other relays try each node's port. Only the current owner node answers.
   POSTHOUSE_PEERS_ANNOUNCE: /dns/a.example/tcp/6491,/dns/a.example/tcp/6492,/dns/a.example/tcp/6493
   POSTHOUSE_STORE_URL: postgres://posthouse@db1.internal,db2.internal,db3.internal/posthouse?sslmode=verify-full&sslrootcert=/etc/posthouse/postgres-ca.pem
   POSTHOUSE_STORE_PASSWORD_FILE: /etc/posthouse/postgres.password
   POSTHOUSE_STORE_SECRET_FILE: /etc/posthouse/store.secret
   POSTHOUSE_MEDIA_STORE: s3://posthouse/files
-  POSTHOUSE_MEDIA_REGION: eu-central-1 # or POSTHOUSE_MEDIA_ENDPOINT, for another service than Amazon's
+  POSTHOUSE_MEDIA_REGION: eu-central-1 # or POSTHOUSE_MEDIA_ENDPOINT for a provider other than Amazon
   POSTHOUSE_MEDIA_ACCESS_KEY_FILE: /etc/posthouse/s3.key
   POSTHOUSE_CLUSTER_LISTEN: "[::]:6483"
 
@@ -29,7 +30,7 @@ x-service: &service
   cap_drop: [ALL]
   security_opt: [no-new-privileges]
   ulimits:
-    nofile: 65536 # one for each connection
+    nofile: 65536 # each connection needs a file descriptor
 
 services:
   node1:
@@ -62,7 +63,8 @@ services:
       - node3:/var/lib/posthouse
     ports:
       - "6493:6481"
-  # It reads the database, whether node1 runs or not, and restores into the folder of node1. See ../backup.md.
+  # Backups read the database directly, so node1 need not be running. A restore writes to node1's data folder.
+  # See ../backup.md.
   backups:
     <<: *service
     command: [backup, daily, /backups, --keep=7]
@@ -83,12 +85,12 @@ services:
     ports:
       - "443:8443"
 
-# Without IPv6 in this network, Docker shows all clients that come by IPv6 under one address, and they share its limits.
+# Without IPv6 on this network, all IPv6 clients would appear to have the same address, and would share its limits.
 networks:
   default:
     enable_ipv6: true
 
-# Each node keeps a copy of the keys. After a restore of the database they are the only current ones.
+# Each node keeps a copy of the relay's keys. After a database restore, these are the only up-to-date copies.
 volumes:
   node1:
   node2:

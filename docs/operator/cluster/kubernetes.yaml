@@ -1,9 +1,11 @@
-# Three nodes in Kubernetes. PostgreSQL and the bucket are your own. See ../cluster.md. Set your domain and the image, then:
-#   kubectl create secret tls posthouse-tls --cert fullchain.pem --key privkey.pem      (or let cert-manager keep it)
+# A cluster of three nodes in Kubernetes. You provide PostgreSQL and the S3 bucket. See ../cluster.md.
+# Set your domain and the image, and then run:
+#   kubectl create secret tls posthouse-tls --cert fullchain.pem --key privkey.pem      (or let cert-manager manage it)
 #   kubectl create secret generic posthouse-relay --from-file store.secret --from-file postgres.password --from-file s3.key \
 #     --from-file postgres-ca.pem
 #   kubectl apply --filename kubernetes.yaml
-# Let a.example lead to the service posthouse-relay, and n0, n1 and n2.a.example to the three services for other relays.
+# In DNS, point a.example to the service posthouse-relay. Point n0, n1 and n2.a.example to the three per-node services,
+# which other relays connect to.
 apiVersion: v1
 kind: ConfigMap
 metadata:
@@ -32,7 +34,7 @@ data:
 
     [media]
     store = "s3://posthouse/files"
-    region = "eu-central-1"    # or `endpoint`, for another service than Amazon's
+    region = "eu-central-1"    # or `endpoint` for a provider other than Amazon
     access_key_file = "s3.key"
 
     [cluster]
@@ -66,7 +68,7 @@ spec:
         runAsUser: 10001
         runAsGroup: 10001
         fsGroup: 10001
-        # Otherwise each start would make the key files readable for the group.
+        # Without this, Kubernetes would make the key files group-readable at every start.
         fsGroupChangePolicy: OnRootMismatch
         seccompProfile: { type: RuntimeDefault }
       containers:
@@ -105,7 +107,7 @@ spec:
               - configMap: { name: posthouse-relay }
               - secret: { name: posthouse-relay }
               - secret: { name: posthouse-tls }
-  # Each node keeps a copy of the keys. After a restore of the database they are the only current ones.
+  # Each node keeps a copy of the relay's keys. After a database restore, these are the only up-to-date copies.
   volumeClaimTemplates:
     - metadata:
         name: data
@@ -124,7 +126,7 @@ spec:
     requests:
       storage: 20Gi
 ---
-# It reads the database directly. ../backup.md says how to take a backup out, and how to restore it.
+# Backups read the database directly. ../backup.md explains how to copy a backup out and how to restore it.
 apiVersion: apps/v1
 kind: Deployment
 metadata:
@@ -147,7 +149,7 @@ spec:
         fsGroup: 10001
         fsGroupChangePolicy: OnRootMismatch
         seccompProfile: { type: RuntimeDefault }
-      # A restore also mounts the volume of the first node, so one machine must reach both.
+      # A restore mounts both the backup volume and the first node's volume, so they must be available on the same machine.
       affinity:
         podAffinity:
           requiredDuringSchedulingIgnoredDuringExecution:
@@ -160,7 +162,7 @@ spec:
           args: [backup, daily, /backups, --keep=7]
           env:
             - { name: POSTHOUSE_CONFIG, value: /etc/posthouse/relay.toml }
-            - { name: POSTHOUSE_CLUSTER_ANNOUNCE, value: "unused:6483" } # it is no node, but [cluster] needs this
+            - { name: POSTHOUSE_CLUSTER_ANNOUNCE, value: "unused:6483" } # not a node, but [cluster] requires a value
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
@@ -198,12 +200,12 @@ metadata:
   name: posthouse-relay
 spec:
   type: LoadBalancer
-  # Keeps the addresses of clients, by which limits count them.
+  # Preserves client IP addresses, which the relay needs for its per-address limits.
   externalTrafficPolicy: Local
   selector: { app: posthouse-relay }
   ports: [{ port: 443, targetPort: clients }]
 ---
-# Other relays try each node. Only the owner answers.
+# Other relays try each node. Only the current owner node answers.
 apiVersion: v1
 kind: Service
 metadata:

@@ -1,4 +1,4 @@
-# Restores a backup for kubernetes.yaml into an empty database. Set the image, and follow ../backup.md.
+# Restores a backup of the cluster in kubernetes.yaml into an empty database. Set the image, and follow ../backup.md.
 apiVersion: v1
 kind: Pod
 metadata:
@@ -21,7 +21,7 @@ spec:
       args: [backup, restore, /backups/BACKUP, --replace]
       env:
         - { name: POSTHOUSE_CONFIG, value: /etc/posthouse/relay.toml }
-        - { name: POSTHOUSE_CLUSTER_ANNOUNCE, value: "unused:6483" } # it is no node, but [cluster] needs this
+        - { name: POSTHOUSE_CLUSTER_ANNOUNCE, value: "unused:6483" } # not a node, but [cluster] requires a value
       securityContext:
         allowPrivilegeEscalation: false
         readOnlyRootFilesystem: true
