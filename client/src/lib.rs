@@ -1,18 +1,23 @@
-//! SDK of the Posthouse client: the encrypted vault of one device, and its connection to a relay.
+//! The Posthouse client SDK. It keeps one device's keys and messages in an encrypted local
+//! database, the *vault*, and exchanges end-to-end-encrypted messages through the account's server,
+//! the *relay*.
 //!
-//! - A [`Profile`] is a folder on this machine. It contains the vault: keys, rooms, messages, and
-//!   everything that waits to be sent. [`Unlock`] says where the vault's key comes from.
-//! - A [`Client`] is an open vault. [`Client::register`] creates one with a new account,
-//!   [`Client::open`] opens an existing one. [`Client::link`] and [`Client::recover`] make this
-//!   machine another device of an existing account.
-//! - Every action, such as [`Client::send`], is first stored in the vault and needs no network.
-//! - [`Client::sync`] exchanges data with the relay: it submits what waits, stores what arrives,
-//!   and reports progress as [`Event`]s. It runs once ([`Until::Idle`]) or until it is cancelled
-//!   ([`Until::Cancelled`]); the other methods may be called meanwhile.
-//! - Every method fails with a [`ClientError`], which has a stable code and a [`Category`].
+//! - A [`Profile`] is the folder that contains a vault. The vault holds keys, chats, messages, and
+//!   everything that is waiting to be sent. [`Unlock`] says where the vault's key comes from.
+//! - A [`Client`] is an open vault. [`Client::register`] creates a vault with a new account, and
+//!   [`Client::open`] opens an existing vault. [`Client::link`] and [`Client::recover`] add this
+//!   machine to an existing account as a new device.
+//! - Actions such as [`Client::send`] are first stored in the vault, so they work offline.
+//! - [`Client::sync`] connects to the relay. It sends queued data, stores incoming data, and reports
+//!   its progress as [`Event`]s. It runs until there is nothing left to do ([`Until::Idle`]), or
+//!   until you cancel it ([`Until::Cancelled`]). You can call other methods while it runs.
+//! - Methods return a [`ClientError`] when they fail. Each error has a stable code and a
+//!   [`Category`].
 //!
-//! Each step is durable before the next one starts. Therefore a crash or a lost connection loses no
-//! message, and shows none twice.
+//! Each step is written to disk before the next one starts, so a crash or a lost connection never
+//! loses or duplicates a message.
+//!
+//! This example opens an existing profile and sends a message:
 //!
 //! ```no_run
 //! use std::time::Duration;
@@ -25,7 +30,7 @@
 //! let client = Client::open(&profile, Unlock::Keyring).await?;
 //! client.send(&"bob@b.example".parse()?, "Hello").await?;
 //!
-//! // The sync waits if the channel is full. It ignores a receiver that was dropped.
+//! // The sync waits while the channel is full. To ignore all events, drop the receiver.
 //! let (events, _) = mpsc::channel(64);
 //! let report = client.sync(Until::Idle { timeout: Duration::from_secs(30) }, events).await?;
 //! println!("{} messages sent, {} received", report.accepted, report.received);
@@ -34,7 +39,7 @@
 //! # }
 //! ```
 //!
-//! `docs/integrate/sdk.md` is a guide, and `examples/echo_bot.rs` a complete program.
+//! For a guide, see `docs/integrate/sdk.md`. For a complete program, see `examples/echo_bot.rs`.
 
 mod backup;
 mod blocking;
