@@ -1,79 +1,16 @@
 //! Opens the encrypted database, and migrates its schema to this version.
 
-use std::collections::HashMap;
 use std::path::Path;
 
-use rusqlite::{Connection, Error, ErrorCode, params};
-use sha2::{Digest as _, Sha384};
+use rusqlite::{Error, ErrorCode};
 use zeroize::Zeroizing;
 
 use super::file::file_error;
 use super::handle::Database;
 use super::key::VaultKey;
+use super::migrations::migrate;
 use super::system;
 use crate::error::{ClientError, VaultError};
-
-/// All migrations. A published migration is never changed. A vault applies those that it lacks, in
-/// numerical order. Missing numbers were never used.
-const MIGRATIONS: &[(i64, &str, &str)] = &[
-    (1, "vault", include_str!("../../../migrations/0001_vault.sql")),
-    (2, "links", include_str!("../../../migrations/0002_links.sql")),
-    (3, "rooms", include_str!("../../../migrations/0003_rooms.sql")),
-    (4, "history", include_str!("../../../migrations/0004_history.sql")),
-    (5, "devices", include_str!("../../../migrations/0005_devices.sql")),
-    (6, "slots", include_str!("../../../migrations/0006_slots.sql")),
-    (7, "marks", include_str!("../../../migrations/0007_marks.sql")),
-    (8, "lists", include_str!("../../../migrations/0008_lists.sql")),
-    (9, "facts", include_str!("../../../migrations/0009_facts.sql")),
-    (10, "invite links", include_str!("../../../migrations/0010_invite_links.sql")),
-    (11, "healing", include_str!("../../../migrations/0011_healing.sql")),
-    (12, "own-devices", include_str!("../../../migrations/0012_own_devices.sql")),
-    (13, "sought-history", include_str!("../../../migrations/0013_sought_history.sql")),
-    (15, "deletions", include_str!("../../../migrations/0015_deletions.sql")),
-    (16, "comparisons", include_str!("../../../migrations/0016_comparisons.sql")),
-    (17, "moments", include_str!("../../../migrations/0017_moments.sql")),
-    (18, "renewals", include_str!("../../../migrations/0018_renewals.sql")),
-    (19, "search-forms", include_str!("../../../migrations/0019_search_forms.sql")),
-    (20, "foreign devices", include_str!("../../../migrations/0020_foreign_devices.sql")),
-    (21, "message details", include_str!("../../../migrations/0021_message_details.sql")),
-    (22, "files", include_str!("../../../migrations/0022_files.sql")),
-    (23, "file names", include_str!("../../../migrations/0023_file_names.sql")),
-    (24, "large pictures", include_str!("../../../migrations/0024_large_pictures.sql")),
-    (25, "revocations", include_str!("../../../migrations/0025_revocations.sql")),
-    (26, "answers", include_str!("../../../migrations/0026_answers.sql")),
-    (27, "chats", include_str!("../../../migrations/0027_chats.sql")),
-    (28, "local values", include_str!("../../../migrations/0028_local_values.sql")),
-    (29, "send keys", include_str!("../../../migrations/0029_send_keys.sql")),
-    (30, "moving", include_str!("../../../migrations/0030_moving.sql")),
-    (31, "directory", include_str!("../../../migrations/0031_directory.sql")),
-    (32, "later index", include_str!("../../../migrations/0032_later_index.sql")),
-    (33, "imports", include_str!("../../../migrations/0033_imports.sql")),
-    (34, "past epochs", include_str!("../../../migrations/0034_past_epochs.sql")),
-    (35, "comparing", include_str!("../../../migrations/0035_comparing.sql")),
-    (36, "memberships", include_str!("../../../migrations/0036_memberships.sql")),
-    (37, "shared links", include_str!("../../../migrations/0037_shared_links.sql")),
-    (38, "former homes", include_str!("../../../migrations/0038_former_homes.sql")),
-    (39, "team reports", include_str!("../../../migrations/0039_team_reports.sql")),
-    (40, "witnessed changes", include_str!("../../../migrations/0040_witnessed_changes.sql")),
-    (41, "decided rights", include_str!("../../../migrations/0041_decided_rights.sql")),
-    (42, "claimed ancestors", include_str!("../../../migrations/0042_claimed_ancestors.sql")),
-    (43, "removal cards", include_str!("../../../migrations/0043_removal_cards.sql")),
-    (44, "staying behind", include_str!("../../../migrations/0044_staying_behind.sql")),
-    (45, "left out", include_str!("../../../migrations/0045_left_out.sql")),
-    (46, "removal times", include_str!("../../../migrations/0046_removal_times.sql")),
-    (47, "right times", include_str!("../../../migrations/0047_right_times.sql")),
-    (48, "postponed", include_str!("../../../migrations/0048_postponed.sql")),
-    (49, "precautions", include_str!("../../../migrations/0049_precautions.sql")),
-    (50, "judging", include_str!("../../../migrations/0050_judging.sql")),
-    (51, "overdue", include_str!("../../../migrations/0051_overdue.sql")),
-    (52, "judging_time", include_str!("../../../migrations/0052_judging_time.sql")),
-    (53, "added_again", include_str!("../../../migrations/0053_added_again.sql")),
-];
-
-/// The table of applied migrations, in the format of sqlx, by which earlier versions recognise a newer vault.
-const APPLIED: &str = "CREATE TABLE IF NOT EXISTS _sqlx_migrations (
-    version BIGINT PRIMARY KEY, description TEXT NOT NULL, installed_on TIMESTAMP NOT NULL DEFAULT CURRENT_TIMESTAMP,
-    success BOOLEAN NOT NULL, checksum BLOB NOT NULL, execution_time BIGINT NOT NULL)";
 
 /// Maximum number of prepared statements that are kept.
 const STATEMENTS: usize = 512;
@@ -120,34 +57,6 @@ async fn connect(path: &Path, key: &VaultKey) -> Result<Database, VaultError> {
     Ok(database)
 }
 
-fn migrate(connection: &mut Connection, path: &Path) -> Result<(), VaultError> {
-    let tx = connection.transaction()?;
-    tx.execute_batch(APPLIED)?;
-    let applied: HashMap<i64, Vec<u8>> = tx
-        .prepare("SELECT version, checksum FROM _sqlx_migrations")?
-        .query_map([], |row| Ok((row.get(0)?, row.get(1)?)))?
-        .collect::<Result<_, _>>()?;
-    if applied.keys().any(|version| !MIGRATIONS.iter().any(|(known, ..)| known == version)) {
-        return Err(VaultError::Newer { path: path.to_owned() });
-    }
-    for (version, name, statements) in MIGRATIONS {
-        let checksum = Sha384::digest(statements).to_vec();
-        match applied.get(version) {
-            Some(known) if *known == checksum => {}
-            Some(_) => {
-                let why = format!("its tables of version {version} are not those of this program");
-                return Err(VaultError::Damaged { path: path.to_owned(), why });
-            }
-            None => {
-                tx.execute_batch(statements)?;
-                let note = "INSERT INTO _sqlx_migrations VALUES (?, ?, CURRENT_TIMESTAMP, TRUE, ?, 0)";
-                tx.execute(note, params![version, name, checksum])?;
-            }
-        }
-    }
-    Ok(tx.commit()?)
-}
-
 #[doc(hidden)]
 impl From<Error> for VaultError {
     fn from(error: Error) -> Self {
@@ -169,56 +78,5 @@ impl From<Error> for VaultError {
 impl From<Error> for ClientError {
     fn from(error: Error) -> Self {
         Self::Vault(error.into())
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn the_removals_of_version_0_3_0_become_memberships_with_the_times_of_their_lines() {
-        let db = Connection::open_in_memory().unwrap();
-        for (version, _, statements) in MIGRATIONS {
-            db.execute_batch(statements).unwrap();
-            if *version == 33 {
-                let stored = r#"
-                    INSERT INTO removals VALUES (x'01', x'e1', x'a1', x'02'), (x'01', x'e2', x'e2', NULL);
-                    INSERT INTO awaited_members VALUES (x'01', x'e2', NULL, x'01'), (x'01', x'b1', 'b.example', x'01');
-                    INSERT INTO messages (room, outgoing, sent, state, kind, news)
-                        VALUES (x'01', 0, 77, 'received', 'room', '{"news":"removed","by":"a1","accounts":["e1"]}');"#;
-                db.execute_batch(stored).unwrap();
-            }
-        }
-        let text = |query| db.query_row(query, [], |row| row.get::<_, String>(0)).unwrap();
-        let all = "SELECT group_concat(concat_ws(' ', hex(account), state, time, back NOT NULL, may_return)) FROM memberships";
-        assert_eq!(text(all), "E1 2 77 1 0,E2 3 0 0 1");
-        assert_eq!(text("SELECT group_concat(hex(account)) FROM awaited_members"), "B1");
-    }
-
-    #[test]
-    fn the_last_finished_changes_of_version_0_3_0_become_decided_rights() {
-        let db = Connection::open_in_memory().unwrap();
-        for (version, _, statements) in MIGRATIONS {
-            db.execute_batch(statements).unwrap();
-            if *version == 33 {
-                let stored = r#"
-                    INSERT INTO rooms (room, kind, suite, state, hub, epoch, first_epoch, created)
-                        VALUES (x'01', 2, 1, 'active', 'a.example', 3, 0, 0);
-                    INSERT INTO changes (room, change, account, state, created) VALUES
-                        (x'01', '{"want":"ban","member":"eve@a.example"}', x'e1', 'done', 1),
-                        (x'01', '{"want":"unban","member":"eve@a.example"}', x'e1', 'done', 2),
-                        (x'01', '{"want":"policy","write":"admin","add":"owner"}', NULL, 'done', 3),
-                        (x'01', '{"want":"role","member":"b1","role":"admin"}', x'b1', 'refused', 4);"#;
-                db.execute_batch(stored).unwrap();
-            }
-        }
-        let all = "SELECT group_concat(concat_ws(' ', subject, committed, change), ';') FROM decided_rights";
-        let expected = [
-            r#"add 3 {"want":"policy","add":"owner"}"#,
-            r#"ban/e1 2 {"want":"unban","member":"e1"}"#,
-            r#"write 3 {"want":"policy","write":"admin"}"#,
-        ];
-        assert_eq!(db.query_row(all, [], |row| row.get::<_, String>(0)).unwrap(), expected.join(";"));
     }
 }

@@ -8,6 +8,7 @@ pub(crate) mod file;
 pub(crate) mod handle;
 pub(crate) mod header;
 pub(crate) mod key;
+mod migrations;
 pub(crate) mod mls;
 pub(crate) mod scratch;
 pub(crate) mod sql;
