@@ -56,7 +56,7 @@ fn text(text: &str) -> Search {
 /// Executes SQL on the vault.
 async fn sql(person: &Person, statement: &'static str) {
     let mut tx = person.context().vault.begin().await.expect("a transaction");
-    tx.db().expect("db").run(statement, &[]).expect("done");
+    tx.db().expect("db").execute_batch(statement).expect("done");
     tx.commit().await.expect("durable");
 }
 

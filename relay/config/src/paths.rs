@@ -223,7 +223,7 @@ mod tests {
         let (found, notes) = find(root.path());
         assert_eq!(found, Ok(before.clone()));
         assert!(
-            notes[0].to_string().contains(&format!("write data = \"{}\"", before.display())),
+            notes[0].to_string().contains(&format!("use the full path: data = \"{}\"", before.display())),
             "{notes:?}"
         );
     }

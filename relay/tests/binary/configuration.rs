@@ -43,7 +43,10 @@ fn check_says_in_words_what_is_wrong() {
         ("domain = \"Not A Domain\"", &["domain", "is not a domain"]),
         ("domian = \"a.example\"", &["no key `domian`", "did you mean `domain`?"]),
         ("domain = ", &["is not valid TOML"]),
-        ("registration = \"everybody\"", &["registration", "none of open, invite, code, sign-in, closed"]),
+        (
+            "registration = \"everybody\"",
+            &["registration", "is not one of open, invite, code, sign-in, closed"],
+        ),
         ("public_url = \"ftp://a.example\"", &["public_url", "not a URL"]),
         ("public_url = \"http://a.example\"", &["public_url", "plain HTTP"]),
         ("[http]\nlisten = \"localhost\"", &["http.listen", "ip:port"]),

@@ -123,7 +123,8 @@ fn room_logic_is_in_folders_by_topic() {
 
 #[test]
 fn the_tables_of_the_vault_are_synchronous() {
-    let may_wait = ["vault/mod.rs", "vault/db/", "messages/search_forms.rs", "messages/imported.rs"];
+    // These open or commit, or do long work in steps.
+    let may_wait = ["vault/mod.rs", "vault/db/", "/clearing.rs", "/imported.rs", "/search_forms.rs"];
     let tree = Tree::read(&root(), "client");
     let violations = tree.files.values().filter(|file| {
         file.path.contains("/vault/")
@@ -355,7 +356,7 @@ mod the_rules_bite {
 
     #[test]
     fn paths_are_unfolded() {
-        let found = references("use a::{self, b::{C, D as E}, f::*};\nlet x = g::h::<u8>::i();");
+        let found = references("use a::{self, b::{C, D as E,}, f::*};\nlet x = g::h::<u8>::i();");
         let texts: Vec<_> = found.iter().map(|reference| reference.text()).collect();
         assert_eq!(texts, ["a", "a::b::C", "a::b::D", "a::f::*", "g::h"]);
         assert_eq!(found[2].alias.as_deref(), Some("E"));

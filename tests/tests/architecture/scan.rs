@@ -100,6 +100,10 @@ fn unfold(tree: &str, prefix: Vec<String>, line: usize, reexport: bool, found: &
     let line =
         line + tree.len().checked_sub(tree.trim_start().len()).map_or(0, |n| tree[..n].matches('\n').count());
     let tree = tree.trim();
+    // After a trailing comma.
+    if tree.is_empty() {
+        return;
+    }
     let Some(open) = tree.find('{') else {
         let (path, alias) = match tree.split_once(" as ") {
             Some((path, alias)) => (path, Some(alias.trim().to_owned())),

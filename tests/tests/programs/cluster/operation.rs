@@ -103,8 +103,9 @@ async fn files_and_commands_work_at_every_node() -> Result<()> {
         for command in ["doctor", "status"] {
             until("the warning", async || {
                 let said = other.admin(&[command]).await?;
-                Ok((said.contains("replicates asynchronously") && said.contains("differ in registration"))
-                    .then_some(()))
+                Ok((said.contains("replicates asynchronously")
+                    && said.contains("different values for registration"))
+                .then_some(()))
             })
             .await?;
         }
