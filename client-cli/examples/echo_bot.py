@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Accepts whoever asks to talk, and echoes what they write, in groups too.
+"""Accepts every message request, and echoes every text message, including in groups.
 
     posthouse --profile bot register bot@a.example
     ./echo_bot.py posthouse --profile bot
@@ -18,7 +18,7 @@ def read():
 
 
 def call(method, **params):
-    """Asks, and waits for the answer; what happens meanwhile is kept."""
+    """Sends a request and returns its result. Events that arrive in the meantime are added to `events`."""
     request = {"jsonrpc": "2.0", "id": 1, "method": method, "params": params}
     rpc.stdin.write(json.dumps(request).encode() + b"\n")
     rpc.stdin.flush()
@@ -30,7 +30,7 @@ def call(method, **params):
 
 
 while True:
-    # Events only wake the bot: what is to be done stands in the vault, and outlives a crash.
+    # Events only wake the bot. The pending work is in the vault, so it survives a crash.
     if not {"caught-up", "request", "message"} & set(events):
         events.append(read()["params"]["type"])
         continue

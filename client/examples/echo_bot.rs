@@ -1,4 +1,4 @@
-//! A bot that accepts every contact request and sends every text back.
+//! A bot that accepts every message request and echoes every text message.
 //!
 //! `cargo run -p posthouse-client --example echo_bot -- ALIAS KEY_FILE [RELAY_URL]`
 #![expect(clippy::print_stdout, reason = "the bot talks to its operator")]
@@ -30,7 +30,7 @@ async fn main() -> Result<(), Box<dyn Error>> {
     Ok(client.close().await?)
 }
 
-/// Opens the vault. Registers the account first, unless that is done.
+/// Opens the vault. Registers the account first if necessary.
 pub(crate) async fn start(
     profile: &Profile,
     unlock: Unlock,
@@ -48,7 +48,7 @@ pub(crate) async fn start(
     }
 }
 
-/// Stays connected and answers, until `stop` is cancelled.
+/// Stays connected and replies to messages until `stop` is cancelled.
 pub(crate) async fn echo(client: &Client, stop: CancellationToken) -> Result<(), ClientError> {
     let (sender, mut events) = mpsc::channel(64);
     let answering = async {
@@ -62,7 +62,7 @@ pub(crate) async fn echo(client: &Client, stop: CancellationToken) -> Result<(),
     tokio::try_join!(client.sync(Until::Cancelled(stop), sender), answering).map(drop)
 }
 
-/// Takes the work from the vault and not from the event, so that a crash loses none.
+/// Reads the pending work from the vault instead of from the event, so that nothing is lost in a crash.
 async fn answer(client: &Client) -> Result<(), ClientError> {
     for request in client.requests().await? {
         client.accept(&request.alias).await?;

@@ -207,7 +207,8 @@ impl Account {
 
     /// Returns the open vault.
     pub(crate) fn vault(&self) -> Result<OpenVault, Failure> {
-        let closed = || Failure::new(Exit::Vault, "vault-closed", "the vault is closed");
+        let message = "the vault is closed: unlock it, or set up an account first";
+        let closed = || Failure::new(Exit::Vault, "vault-closed", message);
         self.0.vault.borrow().clone().ok_or_else(closed)
     }
 
