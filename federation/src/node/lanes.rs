@@ -151,7 +151,7 @@ impl Lanes {
                     Dialled::AtCapacity
                 }
                 Err(error) => {
-                    tracing::info!(peer = %domain, %error, "the relay was not reached; items for it wait");
+                    tracing::info!(peer = %domain, %error, "the relay is unreachable, so its messages stay queued");
                     // Not every failure starts the peer's backoff: a denied relay is never dialled.
                     let now = this.worker.local.now();
                     let wait = connector.peers.peer(&domain).not_before().0.saturating_sub(now.0);

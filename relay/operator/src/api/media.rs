@@ -118,7 +118,7 @@ impl Administration {
 /// Reads the name of a file.
 fn name(text: &str) -> Result<BlobName, ControlFailure> {
     text.parse().map_err(|_| {
-        ControlFailure::unknown(format!("`{text}` is not a file name: a file name has 64 hexadecimal digits"))
+        ControlFailure::unknown(format!("`{text}` is not a file id: a file id has 64 hexadecimal digits"))
     })
 }
 

@@ -17,6 +17,6 @@ pub(super) fn routes() -> OpenApiRouter<ControlState> {
 #[utoipa::path(post, path = "/storage/adopt", operation_id = "adoptStorage", responses((status = 200, description = "The file storage belongs to this store.")))]
 async fn adopt(State(relay): State<ControlState>) -> Reply<()> {
     relay.app.blobs.adopt_place().await.map_err(ControlFailure::failed)?;
-    tracing::info!("the place for files was adopted by the operator");
+    tracing::info!("the operator has adopted the file storage");
     Ok(Json(()))
 }

@@ -146,7 +146,7 @@ pub(super) async fn run(command: AccountsCommand) -> anyhow::Result<ExitCode> {
             common.print(&entry, |entry| {
                 let stay = entry.guest_until.map(|end| format!(", and is a guest until {}", date(end)));
                 format!(
-                    "{} is not suspended{}; its devices reconnect automatically",
+                    "{} is active{}; its devices reconnect automatically",
                     entry.alias,
                     stay.unwrap_or_default()
                 )

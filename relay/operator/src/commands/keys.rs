@@ -192,7 +192,7 @@ fn format_text(done: &KeyReplacement) -> String {
         (false, None) => "the relay has never run, so no other relay has to be notified".to_owned(),
     };
     let _ = write!(text, "\n{next}");
-    let backup = "make a new backup of keys.toml, because earlier ones contain the old key";
+    let backup = "make a new backup, because earlier backups contain the old key";
     let _ = write!(text, "\n{backup}");
     text
 }

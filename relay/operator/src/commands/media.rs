@@ -29,7 +29,7 @@ pub(super) enum MediaCommand {
     },
     /// Show a file: its size, how many accounts keep it, and whether it is refused.
     Show {
-        /// The file name, as shown in a report, the log or `accounts export`.
+        /// The file's id, as shown in a report, the log or `accounts export`.
         #[arg(value_name = "FILE", value_parser = file_name)]
         file: BlobName,
         #[command(flatten)]
@@ -38,7 +38,7 @@ pub(super) enum MediaCommand {
     /// Delete a file, or all of an account's files. Anyone who still has a deleted file can upload it again; `refuse` prevents
     /// that. The relay must be running.
     Delete {
-        /// The file name, as shown in a report, the log or `accounts export`.
+        /// The file's id, as shown in a report, the log or `accounts export`.
         #[arg(value_name = "FILE", value_parser = file_name, required_unless_present = "account")]
         file: Option<BlobName>,
         /// Delete all files of the account with this name, address or id.
@@ -52,7 +52,7 @@ pub(super) enum MediaCommand {
     },
     /// Delete a file, and never accept or forward it again. The relay must be running.
     Refuse {
-        /// The file name, as shown in a report, the log or `accounts export`.
+        /// The file's id, as shown in a report, the log or `accounts export`.
         #[arg(value_name = "FILE", value_parser = file_name)]
         file: BlobName,
         /// A note for `media refused`, such as a case number.
@@ -83,7 +83,7 @@ pub(super) enum MediaCommand {
     },
     /// Accept uploads of a refused file again.
     Allow {
-        /// The file name, as listed by `media refused`.
+        /// The file's id, as listed by `media refused`.
         #[arg(value_name = "FILE", value_parser = file_name)]
         file: BlobName,
         #[command(flatten)]
@@ -96,7 +96,7 @@ pub(super) enum MediaCommand {
 fn file_name(text: &str) -> Result<BlobName, String> {
     text.split(['/', '.', '?']).find_map(|part| part.trim().to_ascii_lowercase().parse().ok()).ok_or_else(
         || {
-            "a file name has 64 hexadecimal digits; you can find it in a report, the log or `accounts \
+            "a file id has 64 hexadecimal digits; you can find it in a report, the log or `accounts \
              export`"
                 .to_owned()
         },

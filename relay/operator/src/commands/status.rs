@@ -45,7 +45,7 @@ fn format_text(report: &StatusReport) -> String {
     };
     let mut text = format!(
         "{}  {state}\n  accounts  {} ({} suspended)\n  active    {} since yesterday, {} in 7 days, {} in 30 days\n  \
-         devices   {}\n  rooms     {}\n  waiting   {}\n  files     {}, and {} of other relays\n  disk      {} free\n  \
+         devices   {}\n  rooms     {}\n  waiting   {}\n  files     {}, and {} cached from other relays\n  disk      {} free\n  \
          backup    {}",
         known.domain,
         known.accounts,
@@ -59,7 +59,7 @@ fn format_text(report: &StatusReport) -> String {
         bytes::text(known.files_bytes),
         bytes::text(known.cached_bytes),
         known.free_bytes.map_or_else(|| "unknown".to_owned(), bytes::text),
-        known.last_backup.map_or_else(|| "none by `backup create`".to_owned(), utc),
+        known.last_backup.map_or_else(|| "none recorded".to_owned(), utc),
     );
     if report.isolated {
         text.push_str("\n  peers     no other relay is allowed; `peers allow DOMAIN` allows one");

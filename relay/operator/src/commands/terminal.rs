@@ -45,7 +45,7 @@ pub(super) fn print(bytes: &[u8]) -> std::io::Result<()> {
 pub(super) fn confirm(what: &str, word: &str) -> anyhow::Result<()> {
     anyhow::ensure!(
         std::io::stdin().is_terminal(),
-        "{what}\nThis cannot be undone: confirm it with --yes if there is no terminal"
+        "{what}\nThis cannot be undone. To confirm it, repeat the command with --yes"
     );
     let mut out = std::io::stderr();
     write!(out, "{}\nType {word} to continue: ", printable::lines(what))?;

@@ -58,7 +58,7 @@ fn relay(own: &Domain, obstacles: &[Obstacle], probe: &ProbeReport) -> Check {
         (None, Some(other)) => {
             Check::ok("relay", format!("{own} is running, but {other}; {}", other.remedy()))
         }
-        (None, None) => Check::ok("relay", format!("{own} runs")),
+        (None, None) => Check::ok("relay", format!("{own} is running")),
     }
 }
 
