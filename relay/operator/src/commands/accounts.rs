@@ -254,7 +254,7 @@ fn owner(entry: &AccountSummary) -> impl Iterator<Item = (&'static str, String)>
 fn confirm(entry: &AccountSummary, afterwards: &str) -> anyhow::Result<()> {
     let AccountSummary { alias, devices, waiting, .. } = entry;
     let what = format!(
-        "{alias} has {devices} devices with {waiting} queued items. The account will be permanently \
+        "The account {alias} (devices: {devices}, queued items: {waiting}) will be permanently \
          deleted, together with its files and the reports about it. {afterwards}"
     );
     terminal::confirm(&what, alias)
@@ -334,7 +334,7 @@ fn format_text(detail: &AccountDetail) -> String {
         let connected = if device.connected { "connected, " } else { "" };
         let _ = write!(
             text,
-            "\n  device   {} ({shut_out}{connected}{} waiting items, {} bytes)",
+            "\n  device   {} ({shut_out}{connected}queued items: {}, {} bytes)",
             device.device, device.waiting, device.bytes
         );
     }

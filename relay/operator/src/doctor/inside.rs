@@ -132,7 +132,7 @@ async fn backlog(
         .filter(|lane| lane.origin == *other)
         .map(|lane| {
             let ago = reports.now.0.saturating_sub(lane.last.0) / SECOND_MS;
-            format!("{} items arrived on the {} lane, most recently {ago} s ago", lane.items, lane.class)
+            format!("items received on the {} lane: {}, most recently {ago} s ago", lane.class, lane.items)
         })
         .collect();
     let came = if came.is_empty() { "nothing was ever received from it".to_owned() } else { came.join(", ") };
