@@ -52,7 +52,7 @@ pub(crate) fn open(access: &Access, target: &Target, profile: &Profile) -> Resul
         return Ok(());
     }
     bail!(
-        "no browser was found. Install Chromium or Chrome, or open this address in a browser on this machine within 30 seconds:\n{start}"
+        "no browser was found, or it could not be started. Install Chromium or Chrome, or open this URL in a browser on this machine within 30 seconds:\n{start}"
     )
 }
 

@@ -45,7 +45,7 @@ pub(super) fn backup(backup: &BackupLine, file: &str, style: Style) -> String {
         counted(report.rows("messages"), "message", "messages"),
         included(report.files),
         counted(report.rows("contacts"), "person", "people"),
-        counted(report.rows("rooms"), "room", "rooms"),
+        counted(report.rows("rooms"), "chat", "chats"),
         report.alias
     );
     let lacks = match report.files.missing {
@@ -71,7 +71,7 @@ pub(super) fn backup(backup: &BackupLine, file: &str, style: Style) -> String {
         ),
         BackupAction::Restored => format!(
             "{} {holds}, as of {}.{lacks}\nThis device is not linked to the account yet: it can read, \
-             search and export, but cannot send or receive.\nLink it from another of your devices.",
+             search and export, but cannot send or receive.\nTo link it, run `posthouse recover` or `posthouse link` with your address.",
             style.bold("History restored:"),
             time(report.created)
         ),

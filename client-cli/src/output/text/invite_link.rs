@@ -9,7 +9,7 @@ use crate::output::style::{Style, clean, time};
 pub(super) fn link(link: &RoomLink, style: Style) -> String {
     let mut terms = vec![format!("link {}", link.id)];
     if link.revoked {
-        terms.push("withdrawn".to_owned());
+        terms.push("revoked".to_owned());
     }
     if link.approve {
         terms.push("needs your approval".to_owned());

@@ -39,7 +39,7 @@ pub(super) fn moved(moved: &Moved, style: Style) -> String {
 }
 
 pub(super) fn hub(room: &RoomId, hub: &Domain, moves: &RoomMoves, style: Style) -> String {
-    let mut lines = vec![format!("The group is at {}.", style.bold(hub.as_str()))];
+    let mut lines = vec![format!("The group's hub is {}.", style.bold(hub.as_str()))];
     lines.extend(questions(room, moves, style));
     lines.join("\n")
 }

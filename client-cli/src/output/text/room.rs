@@ -216,7 +216,7 @@ pub(crate) fn created(created: &RoomCreated, style: Style) -> String {
 /// Formats the profile of a room.
 pub(crate) fn profile(line: &RoomProfileLine, style: Style) -> String {
     let profile = &line.profile;
-    let mut text = format!("The group is now called {}", style.bold(&clean(&profile.name)));
+    let mut text = format!("Updated the group {}", style.bold(&clean(&profile.name)));
     if !profile.description.is_empty() {
         let _ = write!(text, "\n    {}", indented(&profile.description));
     }
