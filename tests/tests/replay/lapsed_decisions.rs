@@ -44,7 +44,10 @@ async fn settle_a_removal(world: &mut World, mover: Mover, answer: &str) -> Room
     world["bob"].client.send_texts(&chat, &["held back"]).await.expect("he is a member");
     world.wait(20).await;
     assert!(!world["olga"].has_anywhere("held back").await);
-    assert_eq!(world["olga"].count_lines(&chat, "bob@b.localhost saw cara@b.localhost removed").await, 1);
+    assert_eq!(
+        world["olga"].count_lines(&chat, "bob@b.localhost saw that cara@b.localhost was removed").await,
+        1
+    );
     assert_eq!(world["bob"].count_lines(&chat, "added cara").await, 0);
     world.change("olga", &group, answer, "cara").await;
     world.gets("olga", &chat, "held back").await;

@@ -556,7 +556,7 @@ fn a_plain_member_who_waits_for_readmission_cannot_move_a_working_group() {
         world.move_account("eve", "b").await.expect("the account is hers");
         world.wait(60).await;
         let refusal = world["eve"].client.move_room(&group).await.expect_err("the hub works");
-        assert!(refusal.to_string().contains("its hub a.localhost works"), "{refusal}");
+        assert!(refusal.to_string().contains("its hub a.localhost is working"), "{refusal}");
     });
 }
 
