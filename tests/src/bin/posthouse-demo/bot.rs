@@ -14,7 +14,10 @@ pub(crate) async fn run(rpc: &mut RpcProcess) -> Result<()> {
         for message in inbox["messages"].as_array().into_iter().flatten() {
             if let Some(text) = reply(message) {
                 let to = if message["peer"].is_null() { &message["room"] } else { &message["peer"] };
-                rpc.call("send", json!({ "to": to, "texts": [text], "reply_to": message["local"] })).await?;
+                // The bot may not be allowed to post, which must not end the demo.
+                let _ = rpc
+                    .call("send", json!({ "to": to, "texts": [text], "reply_to": message["local"] }))
+                    .await;
             }
             rpc.call("mark_read", json!({ "locals": [message["local"]] })).await?;
         }

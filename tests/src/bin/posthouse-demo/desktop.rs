@@ -1,7 +1,10 @@
 //! `cargo demo -- --desktop`: a bakery and its design studio each run a relay and share a group. The user takes Alice's place.
 
+use std::time::Duration;
+
 use anyhow::{Context as _, Result, ensure};
-use posthouse_tests::{CliUser, ListenProcess, Network, ProcessGuard, Room, RpcProcess, terminate};
+use posthouse_tests::{CliUser, ListenProcess, Network, ProcessGuard, Room, RpcProcess, terminate, until};
+use rustix::process::{Pid, Signal, kill_process_group, test_kill_process_group};
 use tokio::process::Command;
 
 use crate::bot;
@@ -9,6 +12,8 @@ use crate::interruption::unless_interrupted;
 use crate::output::Output;
 
 const GROUP: &str = "Autumn menu";
+/// Maximum time for the browser to close.
+const CLOSE_TIMEOUT: Duration = Duration::from_secs(5);
 
 /// Alice, and the accounts that stay online while the desktop app runs.
 struct Scene {
@@ -24,7 +29,7 @@ pub(crate) async fn play(network: &mut Network, no_window: bool, output: &mut Ou
         unless_interrupted(Box::pin(set_up(network, output))).await?;
     output
         .say(&format!("You are {}. Send a message to the bot, or mention it in \"{GROUP}\".", alice.alias()));
-    output.say("Press Ctrl-C here to stop the relays and delete all of the demo's data.");
+    output.say("Press Ctrl-C here to stop the relays and delete the demo's accounts and messages.");
     let program = std::env::current_exe()?.with_file_name("posthouse-desktop");
     let mut command = Command::new(&program);
     let (variable, key_file) = alice.unlocking();
@@ -33,6 +38,8 @@ pub(crate) async fn play(network: &mut Network, no_window: bool, output: &mut Ou
     command.args(no_window.then_some("--no-window")).process_group(0).kill_on_drop(true);
     let mut app = command.spawn().with_context(|| format!("starting {}", program.display()))?;
     let _guard = ProcessGuard::on(&app)?;
+    let group =
+        app.id().and_then(|id| Pid::from_raw(id.try_into().ok()?)).context("the desktop app has ended")?;
     let [bob, carol] = &mut colleagues;
     let ended = tokio::select! {
         biased;
@@ -46,7 +53,15 @@ pub(crate) async fn play(network: &mut Network, no_window: bool, output: &mut Ou
         failed = stay_online(carol) => failed,
     };
     terminate(&mut app).await?;
+    close_window(group).await;
     ended
+}
+
+/// Ends the browser that the app has started, which would otherwise keep writing to the demo's folder.
+async fn close_window(group: Pid) {
+    let _ = kill_process_group(group, Signal::TERM);
+    let gone = until("the end of the browser", async || Ok(test_kill_process_group(group).err()));
+    let _ = tokio::time::timeout(CLOSE_TIMEOUT, gone).await;
 }
 
 /// Reads the output of `listen`, which would otherwise wait for a reader.
