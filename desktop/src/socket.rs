@@ -65,9 +65,8 @@ async fn serve(running: Running, mut socket: WebSocket) {
     let write = async {
         let mut next = Some(proved);
         while let Some(text) = next {
-            if to_page.send(Message::Text(text.into())).await.is_err() {
-                break;
-            }
+            // If the page is gone, its last requests must still be read.
+            let _ = to_page.send(Message::Text(text.into())).await;
             next = outgoing.recv().await;
         }
     };

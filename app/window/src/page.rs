@@ -1,10 +1,12 @@
 //! The connection of a page: JSON-RPC, one message at a time.
 
 use std::sync::atomic::Ordering;
+use std::time::Duration;
 
 use futures::StreamExt as _;
 use futures::stream::BoxStream;
 use posthouse_runtime::task::spawn;
+use posthouse_runtime::time::sleep;
 use serde::Deserialize;
 use serde_json::{Value, json};
 use tokio::io::{AsyncBufReadExt as _, AsyncWriteExt as _, BufReader};
@@ -19,6 +21,8 @@ use crate::window::WindowEvent;
 const PENDING: usize = 64;
 /// Size of the buffer to the service, bytes.
 const BUFFER: usize = 256 * 1024;
+/// Maximum time for which the requests of a page that has ended are still served.
+const LAST_REQUESTS_TIMEOUT: Duration = Duration::from_secs(5);
 
 /// What is read of a request, to see for whom it is.
 #[derive(Deserialize)]
@@ -89,9 +93,14 @@ pub async fn serve_page(
             }
         }
     };
+    // A page stores its drafts as it ends, so the service must still get the requests that have arrived.
+    let reading = async {
+        read(&accounts, &app, from_page, calls, &out).await;
+        sleep(LAST_REQUESTS_TIMEOUT).await;
+    };
     tokio::select! {
         () = out.closed() => {}
-        () = Box::pin(read(&accounts, &app, from_page, calls, &out)) => {}
+        () = Box::pin(reading) => {}
         () = Box::pin(use_service(&app, called, &out)) => {}
         () = own_events => {}
         () = app.window.quit.cancelled() => {}
@@ -151,9 +160,12 @@ async fn use_service(app: &App, mut calls: mpsc::Receiver<String>, out: &mpsc::S
     let pass_calls = async {
         while let Some(call) = calls.recv().await {
             if requests.write_all(format!("{call}\n").as_bytes()).await.is_err() {
-                break;
+                return;
             }
         }
+        // The service ends when it has answered the remaining requests.
+        let _ = requests.shutdown().await;
+        std::future::pending().await
     };
     let pass_answers = async {
         while let Ok(Some(line)) = answers.next_line().await {

@@ -334,6 +334,34 @@ async fn every_file_that_the_page_names_is_served() -> Result<()> {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+async fn a_draft_that_a_page_stores_as_it_ends_is_kept() -> Result<()> {
+    let mut network = Network::new()?;
+    network.start("a.localhost").await?;
+    let alice = CliUser::register(&network, "alice@a.localhost").await?;
+    alice.befriend(&CliUser::register(&network, "bob@a.localhost").await?).await?;
+    let program = Program::start(alice.home(), Some(Path::new(&alice.unlocking().1))).await?;
+    let mut socket = program.socket(&json!({ "ticket": program.ticket })).await?;
+    let session = socket.next().await?.context("the ticket is right")?;
+    let proof = json!({ "session": session["session"] });
+    for round in 0..10 {
+        let text = format!("draft {round}");
+        let params = json!({ "with": "bob@a.localhost", "text": text });
+        let request = json!({ "jsonrpc": "2.0", "id": 1, "method": "draft", "params": params });
+        let mut ending = program.socket(&proof).await?;
+        ending.next().await?;
+        // The request and the end of the socket arrive in one packet.
+        ending.0.feed(Message::text(request.to_string())).await?;
+        ending.0.close(None).await?;
+        until(&text, async || {
+            let stored = socket.call("draft", json!({ "with": "bob@a.localhost" })).await?;
+            Ok((stored["text"] == text.as_str()).then_some(()))
+        })
+        .await?;
+    }
+    Ok(())
+}
+
+#[tokio::test(flavor = "multi_thread")]
 async fn the_socket_is_the_json_rpc_of_the_account() -> Result<()> {
     const SECRET: &str = "a text that is on no disk";
     let mut network = Network::new()?;
