@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::path::PathBuf;
 use std::sync::{Arc, Mutex};
-use std::time::{SystemTime, UNIX_EPOCH};
+use std::time::{Duration, SystemTime, UNIX_EPOCH};
 
 use posthouse_crypto::{SigningKey, key_hash, manifest_hash, sha256};
 use posthouse_federation::{Circuits, Clock, Federation, LaneId, Node, NodeConfig, PeerLimits, Policy};
@@ -188,6 +188,9 @@ impl Relay {
 
     /// Starts the node and publishes a manifest with its addresses.
     pub async fn start(&mut self, network: &TestNetwork) {
+        if self.last.is_some() {
+            self.wait_for_ports().await;
+        }
         let listening = Node::listen(NodeConfig {
             circuits: self.circuits.clone(),
             gossip: self.gossip,
@@ -271,21 +274,26 @@ impl Relay {
         std::mem::forget(self.node.take());
     }
 
-    /// Restarts the node after [`forget`](Self::forget), as soon as its ports are free.
-    pub async fn restart(&mut self, network: &TestNetwork) {
+    /// Waits until the ports of an earlier start are free. Any socket on this machine can briefly get one of them as its own port.
+    async fn wait_for_ports(&self) {
         let address = |text: &String| {
             let parts: Vec<&str> = text.split('/').collect();
             (parts[3].to_owned(), format!("{}:{}", parts[2], parts[4]))
         };
-        for (transport, socket) in self.listen.iter().map(address) {
-            while match transport.as_str() {
-                "udp" => std::net::UdpSocket::bind(&socket).is_err(),
-                _ => std::net::TcpListener::bind(&socket).is_err(),
-            } {
-                tokio::task::yield_now().await;
+        let free = async {
+            for (transport, socket) in self.listen.iter().map(address) {
+                while match transport.as_str() {
+                    "udp" => std::net::UdpSocket::bind(&socket).is_err(),
+                    _ => std::net::TcpListener::bind(&socket).is_err(),
+                } {
+                    tokio::time::sleep(Duration::from_millis(10)).await;
+                }
             }
-        }
-        self.start(network).await;
+        };
+        // A closed connection keeps its port for a minute.
+        tokio::time::timeout(Duration::from_secs(90), free)
+            .await
+            .expect("another socket keeps a port of the node");
     }
 
     /// Adds an item to the messages lane, and wakes the lane if the node is running.

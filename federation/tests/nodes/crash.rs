@@ -47,7 +47,7 @@ fn story(transport: &[&str], with_neighbours: bool, rounds: u32) {
             sent += 25;
         });
         there = runtime();
-        there.block_on(b.restart(&network));
+        there.block_on(b.start(&network));
         let received = here.block_on(b.receives(sent));
         assert_eq!(received, numbered(0, sent));
     }
