@@ -19,7 +19,7 @@ const PATIENCE: Duration = Duration::from_secs(900);
 /// How to install what the tests need.
 const HOW: &str = "apt-get install nodejs npm chromium; then (cd app/tests && npm ci)";
 /// Maximum number of scripts that run at once. A browser uses less than one core.
-const BROWSERS: u32 = 5;
+const BROWSERS: u32 = 3;
 /// The scripts that measure times. Each runs alone if `POSTHOUSE_HISTORY` asks for the figures.
 const MEASURING: [&str; 3] = ["holiday.mjs", "measure.mjs", "start.mjs"];
 

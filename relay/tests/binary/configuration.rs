@@ -49,7 +49,7 @@ fn check_says_in_words_what_is_wrong() {
         ),
         ("public_url = \"ftp://a.example\"", &["public_url", "not a URL"]),
         ("public_url = \"http://a.example\"", &["public_url", "plain HTTP"]),
-        ("[http]\nlisten = \"localhost\"", &["http.listen", "ip:port"]),
+        ("[http]\nlisten = \"localhost\"", &["http.listen", "IP:PORT"]),
         ("[http]\nlisten = \"0.0.0.0:6480\"", &["http.listen", "plain HTTP", "certificate"]),
         ("[http]\ncertificate = \"cert.pem\"", &["http.certificate", "`http.key` is not"]),
         ("[http]\ncertificate = \"no.pem\"\nkey = \"no.pem\"", &["http.certificate", "no.pem"]),
