@@ -162,9 +162,9 @@ impl Vault {
 
     /// Like [`Vault::read`], but lets a batch of another task run to its end.
     pub(crate) async fn read_patiently(&self) -> Result<Reader<'_>, VaultError> {
-        // Statements do not yield, so a loop over transactions lets other tasks run here.
-        pause().await;
         let mut open = self.open.lock().await;
+        // Statements do not yield, so a loop over transactions lets other tasks run here. Before the lock, a later caller could overtake.
+        pause().await;
         open.reload()?;
         Ok(Reader { open })
     }
