@@ -85,7 +85,7 @@ pub(crate) fn load(db: &Connection) -> Result<Option<Owner>, VaultError> {
         };
         let chain: Chain = cbor(row, "chain")?;
         let account = Account::validate(&chain)
-            .map_err(|fault| VaultError::Content(format!("the own chain: {fault}")))?;
+            .map_err(|fault| VaultError::Content(format!("this account's chain: {fault}")))?;
         let (device_seed, seal_secret) = (key("device_seed")?, key("seal_secret")?);
         Ok(Owner {
             alias: name(row, "alias")?,
@@ -109,7 +109,7 @@ pub(crate) fn load(db: &Connection) -> Result<Option<Owner>, VaultError> {
 /// Returns the chain of an account as it is stored and sent.
 pub(crate) fn chain_of(account: &Account) -> Result<Chain, VaultError> {
     List::new(account.chain().to_vec())
-        .map_err(|fault| VaultError::Content(format!("the own chain: {fault}")))
+        .map_err(|fault| VaultError::Content(format!("this account's chain: {fault}")))
 }
 
 /// Stores the account's chain after it has grown.

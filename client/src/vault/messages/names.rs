@@ -149,7 +149,8 @@ fn own(db: &Connection) -> Result<Own, VaultError> {
     let read = |row: &Row<'_>| {
         // The claim names the account. The chain does too, but is slow to validate.
         let claim: Signed<AliasClaim> = cbor(row, "claim")?;
-        let claim = claim.peek().map_err(|fault| VaultError::Content(format!("the own claim: {fault}")))?;
+        let claim =
+            claim.peek().map_err(|fault| VaultError::Content(format!("this account's claim: {fault}")))?;
         let alias: Alias = name(row, "alias")?;
         let name = Names {
             given: None,
