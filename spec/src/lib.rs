@@ -14,6 +14,7 @@
 //!   of messages between accounts that share no room. [`invite_link`] is the text form of invite
 //!   links.
 //! - [`hint`] is what relays can read of a message, in order to wake devices.
+//! - [`turn`] is the credential with which a call passes through a relay.
 //! - [`directory`] is what a relay publishes about its organisation.
 //! - [`envelope`] is what relays exchange, over the libp2p protocols in [`peer`]. [`client`] is the
 //!   protocol between a client and its relay.
@@ -46,6 +47,7 @@ pub mod room;
 pub mod sign1;
 pub mod slot;
 pub mod text;
+pub mod turn;
 
 pub use cbor::{Cbor, Malformed};
 pub use ids::*;

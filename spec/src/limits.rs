@@ -71,6 +71,10 @@ pub const MAX_NODES: usize = 64;
 pub const MAX_HOLDERS: usize = 4;
 /// Maximum number of circuit relays in a manifest.
 pub const MAX_CIRCUITS: usize = 4;
+/// Maximum number of TURN URLs in a manifest.
+pub const MAX_TURN_URLS: usize = 4;
+/// Longest name or password of a TURN ticket, bytes.
+pub const MAX_TICKET_TEXT: usize = 128;
 /// Longest mark that a relay attaches to a message for its own use, bytes.
 pub const MAX_MARK: usize = 64;
 /// Largest mailbag, bytes: an encrypted envelope.

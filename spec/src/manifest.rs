@@ -3,7 +3,9 @@
 
 use crate::cbor::{List, Text};
 use crate::ids::{KeyHash, Lineage, ManifestHash, ManifestSeq, Millis, PublicKey, SealKey};
-use crate::limits::{MAX_ADDRESSES, MAX_CIRCUITS, MAX_HOLDERS, MAX_MANIFEST, MAX_NODES, MAX_URL};
+use crate::limits::{
+    MAX_ADDRESSES, MAX_CIRCUITS, MAX_HOLDERS, MAX_MANIFEST, MAX_NODES, MAX_TURN_URLS, MAX_URL,
+};
 use crate::name::Domain;
 use crate::record;
 use crate::sign1::Payload;
@@ -70,6 +72,8 @@ record! {
         -2 => circuits: Option<List<Domain, MAX_CIRCUITS>>,
         /// Position of the previous manifest, if positions were skipped after a restore.
         -3 => after: Option<ManifestSeq>,
+        /// URLs of the relay's TURN server (RFC 7065), if it relays calls.
+        -4 => turn: Option<List<Text<MAX_URL>, MAX_TURN_URLS>>,
     }
 }
 

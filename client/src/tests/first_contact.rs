@@ -41,6 +41,7 @@ fn manifest(
         mailbags: None,
         circuits: None,
         after: None,
+        turn: None,
     });
     follow(&domain(), None, &signed).expect("it holds by itself")
 }

@@ -126,6 +126,7 @@ impl World {
             mailbags: None,
             circuits: None,
             after: None,
+            turn: None,
         });
         let manifest = follow(&domain, None, &manifest).expect("a first manifest");
         Self { root, next_root: next, ordering, manifest, links: Vec::new() }

@@ -34,6 +34,7 @@ fn first() -> Manifest {
         mailbags: None,
         circuits: None,
         after: None,
+        turn: None,
     }
 }
 

@@ -133,6 +133,7 @@ mod tests {
             mailbags: None,
             circuits: None,
             after: None,
+            turn: None,
         }
     }
 

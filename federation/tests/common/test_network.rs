@@ -243,6 +243,7 @@ impl Relay {
             mailbags: None,
             circuits: (!through.is_empty()).then(|| List::new(through).unwrap()),
             after: None,
+            turn: None,
         })
     }
 

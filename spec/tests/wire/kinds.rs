@@ -68,6 +68,7 @@ const PLAIN: &[Kind] = kinds!(recode {
     "node" = Node,
     "mailbag-offer" = MailbagOffer,
     "manifest" = Manifest,
+    "ticket" = posthouse_spec::turn::Ticket,
     "suite" = Suite,
     "room-kind" = RoomKind,
     "role" = Role,

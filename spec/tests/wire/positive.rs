@@ -161,6 +161,15 @@ fn manifests(set: &mut VectorSet) {
         ..manifest(false)
     };
     set.put("manifest/after", "manifest", "skips positions after a restore", skipping.to_cbor());
+    let urls = ["turn:a.example:3478?transport=udp", "turns:a.example:443?transport=tcp"];
+    let calls =
+        posthouse_spec::manifest::Manifest { turn: Some(list(urls.map(text).into())), ..manifest(false) };
+    set.put("manifest/turn", "manifest", "with a TURN server", calls.to_cbor());
+    let ticket = posthouse_spec::turn::Ticket {
+        name: text("1790000600:5f0c2a9be1d47783"),
+        password: text("3q2+7wAAAAAAAAAAAAAAAAAAAAA="),
+    };
+    set.one("ticket", "a TURN credential", &ticket);
     set.signed("signed-manifest", &manifest(true));
 }
 

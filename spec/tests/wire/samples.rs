@@ -202,6 +202,7 @@ pub(crate) fn manifest(first: bool) -> Manifest {
         mailbags: None,
         circuits: None,
         after: None,
+        turn: None,
     }
 }
 

@@ -8,6 +8,7 @@ use std::path::PathBuf;
 pub(crate) const FILES: &[&str] = &[
     "account.rs",
     "manifest.rs",
+    "turn.rs",
     "room.rs",
     "card.rs",
     "hint.rs",

@@ -86,6 +86,7 @@ impl Identity {
             mailbags: None,
             circuits: None,
             after: None,
+            turn: None,
         });
         let body = manifest.as_bytes().clone();
         let server = AbortOnDropHandle::new(tokio::spawn(serve(listener, body)));

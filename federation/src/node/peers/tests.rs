@@ -24,6 +24,7 @@ fn manifest(domain: &str) -> Verified<Manifest> {
         mailbags: None,
         circuits: None,
         after: None,
+        turn: None,
     };
     follow(&domain, None, &root.sign(&manifest)).expect("it is sound")
 }

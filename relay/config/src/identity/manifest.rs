@@ -274,6 +274,7 @@ fn compose(
         mailbags: announcement.mailbags.clone(),
         circuits: through(&announcement.circuits)?,
         after: None,
+        turn: None,
     })
 }
 

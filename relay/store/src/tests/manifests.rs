@@ -27,6 +27,7 @@ fn manifest(seq: u64, created: u64) -> Signed<Manifest> {
         mailbags: None,
         circuits: None,
         after: None,
+        turn: None,
     })
 }
 

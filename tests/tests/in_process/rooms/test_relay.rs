@@ -169,6 +169,7 @@ impl TestRelay {
             mailbags: None,
             circuits: None,
             after: None,
+            turn: None,
         };
         let manifest = verify(&root.sign(&manifest), &root.public()).expect("just signed");
         network.manifests.lock().insert(domain(name), vec![manifest]);

@@ -227,6 +227,7 @@ fn first_manifest() -> Manifest {
         mailbags: None,
         circuits: None,
         after: None,
+        turn: None,
     }
 }
 

@@ -100,6 +100,7 @@ impl FakePeer {
             mailbags: None,
             circuits: None,
             after: None,
+            turn: None,
         };
         let signed = root.sign(&manifest);
         let (served, bytes) = watch::channel(signed.as_bytes().clone());

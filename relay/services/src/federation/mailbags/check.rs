@@ -163,6 +163,7 @@ mod tests {
             mailbags: None,
             circuits: None,
             after: None,
+            turn: None,
         }
     }
 

@@ -125,6 +125,7 @@ mod tests {
             mailbags: None,
             circuits: None,
             after: None,
+            turn: None,
         }
     }
 

@@ -1,0 +1,19 @@
+//! The credential for a relay's TURN server (RFC 8656), which forwards the media of calls.
+
+use crate::cbor::Text;
+use crate::limits::MAX_TICKET_TEXT;
+use crate::record;
+
+/// The path at which a signed-in device requests a [`Ticket`], by a `POST` without a body.
+pub const TICKET_PATH: &str = "/v1/calls/ticket";
+
+record! {
+    /// A short-lived TURN credential. The server forwards packets only between holders of the same
+    /// ticket.
+    pub struct Ticket {
+        /// The TURN username: the expiry in seconds since 1970, a colon, and a random text.
+        1 => name: Text<MAX_TICKET_TEXT>,
+        /// The TURN password.
+        2 => password: Text<MAX_TICKET_TEXT>,
+    }
+}
