@@ -18,12 +18,18 @@ record! {
         1 => wakes: bool,
         /// For a text: a nonce, and tags for the accounts that the message mentions or replies to, among random ones.
         -1 => mentions: Option<Octets<MAX_MENTION_TAGS>>,
+        /// true if the message starts a call for which devices ring, so that its wake-up must not wait.
+        -2 => rings: Option<bool>,
     }
 }
 
 impl Hint {
     /// The hint of a message that wakes nobody.
-    pub const SILENT: Self = Self { wakes: false, mentions: None };
+    pub const SILENT: Self = Self { wakes: false, mentions: None, rings: None };
+    /// The hint of a text without mention tags.
+    pub const WAKES: Self = Self { wakes: true, mentions: None, rings: None };
+    /// The hint of the start of a call for which devices ring.
+    pub const RINGS: Self = Self { wakes: true, mentions: None, rings: Some(true) };
 
     /// Reads the hint of an MLSMessage, of which the first [`HINT_PREFIX`] bytes suffice. Nothing is verified.
     ///
@@ -31,7 +37,7 @@ impl Hint {
     #[must_use]
     pub fn of_message(message: &[u8]) -> Self {
         let data = authenticated_data(&message[..message.len().min(HINT_PREFIX)]);
-        data.and_then(|data| Self::from_cbor(data).ok()).unwrap_or(Self { wakes: true, mentions: None })
+        data.and_then(|data| Self::from_cbor(data).ok()).unwrap_or(Self::WAKES)
     }
 }
 

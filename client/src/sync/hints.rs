@@ -40,7 +40,7 @@ pub(super) fn hint(
     if !item.speaks || item.is_note {
         return Ok(Hint::SILENT);
     }
-    let Some(secret) = secret else { return Ok(Hint { wakes: true, mentions: None }) };
+    let Some(secret) = secret else { return Ok(Hint::WAKES) };
     let mut mentioned = item.body.mentions.to_vec();
     mentioned.extend(item.body.group_mentions().map(|mention| group_id(mention.team.as_ref())));
     if let Some(answered) = &item.body.in_reply_to {
@@ -49,5 +49,5 @@ pub(super) fn hint(
     // Two equal tags would show every relay that somebody is mentioned.
     mentioned.sort_unstable();
     mentioned.dedup();
-    Ok(Hint { wakes: true, mentions: Octets::new(secret.tags(&mentioned, &mut rand::rng())).ok() })
+    Ok(Hint { mentions: Octets::new(secret.tags(&mentioned, &mut rand::rng())).ok(), ..Hint::WAKES })
 }

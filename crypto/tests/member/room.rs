@@ -118,7 +118,7 @@ fn the_outside_of_a_message_can_be_read_by_anybody() {
 
 #[test]
 fn the_longest_hint_fits_the_longest_message() {
-    let hint = Hint { wakes: true, mentions: Octets::new(vec![7; MAX_MENTION_TAGS]).ok() };
+    let hint = Hint { mentions: Octets::new(vec![7; MAX_MENTION_TAGS]).ok(), ..Hint::WAKES };
     // The last length whose padded size is below the limit of a body.
     let content = vec![1; 62 * 1024 - 1];
     assert_eq!(padded_len(content.len() + 2), MAX_BODY);

@@ -6,8 +6,6 @@ use posthouse_spec::hint::Hint;
 use posthouse_spec::limits::{HINT_PREFIX, MAX_MENTION_TAGS};
 use proptest::prelude::*;
 
-const WAKES: Hint = Hint { wakes: true, mentions: None };
-
 /// Returns the beginning of a PrivateMessage, up to the end of its authenticated data.
 fn message(data: &[u8]) -> Vec<u8> {
     let [high, low] = u16::try_from(data.len()).unwrap().to_be_bytes();
@@ -18,8 +16,9 @@ fn message(data: &[u8]) -> Vec<u8> {
 #[test]
 fn a_hint_is_read_from_the_beginning_of_a_message() {
     assert_eq!(hex::encode(Hint::SILENT.to_cbor()), "a101f4");
-    let longest = Hint { wakes: true, mentions: Some(Octets::new(vec![9; MAX_MENTION_TAGS]).unwrap()) };
-    for hint in [Hint::SILENT, WAKES, longest] {
+    assert_eq!(hex::encode(Hint::RINGS.to_cbor()), "a201f521f5");
+    let longest = Hint { mentions: Some(Octets::new(vec![9; MAX_MENTION_TAGS]).unwrap()), ..Hint::WAKES };
+    for hint in [Hint::SILENT, Hint::WAKES, Hint::RINGS, longest] {
         let mut message = message(&hint.to_cbor());
         assert_eq!(Hint::of_message(&message), hint);
         message.resize(4 * HINT_PREFIX, 0xff);
@@ -29,20 +28,20 @@ fn a_hint_is_read_from_the_beginning_of_a_message() {
 
 #[test]
 fn a_hint_with_an_unknown_extension_keeps_its_meaning() {
-    // {1: false, -2: 1} and {1: true, -2: 1}
-    assert_eq!(Hint::of_message(&message(&hex::decode("a201f42101").unwrap())), Hint::SILENT);
-    assert_eq!(Hint::of_message(&message(&hex::decode("a201f52101").unwrap())), WAKES);
+    // {1: false, -24: 1} and {1: true, -24: 1}
+    assert_eq!(Hint::of_message(&message(&hex::decode("a201f43701").unwrap())), Hint::SILENT);
+    assert_eq!(Hint::of_message(&message(&hex::decode("a201f53701").unwrap())), Hint::WAKES);
 }
 
 #[test]
 fn a_message_without_a_readable_hint_wakes() {
     // None, no record, and {1: false, 2: 1} with an unknown critical field.
     for data in ["", "00", "a201f40201"] {
-        assert_eq!(Hint::of_message(&message(&hex::decode(data).unwrap())), WAKES, "{data}");
+        assert_eq!(Hint::of_message(&message(&hex::decode(data).unwrap())), Hint::WAKES, "{data}");
     }
     let silent = message(&Hint::SILENT.to_cbor());
     for len in 0..silent.len() {
-        assert_eq!(Hint::of_message(&silent[..len]), WAKES, "{len} bytes");
+        assert_eq!(Hint::of_message(&silent[..len]), Hint::WAKES, "{len} bytes");
     }
 }
 

@@ -420,8 +420,9 @@ fn contents_of_messages(set: &mut VectorSet) {
     set.put("extras/mention-secret", "extras", "a text in a group", in_group.to_cbor());
     let hints = vec![
         ("silent", Hint::SILENT),
-        ("direct", Hint { wakes: true, mentions: None }),
-        ("group", Hint { wakes: true, mentions: Some(octets(&[3; 40])) }),
+        ("direct", Hint::WAKES),
+        ("group", Hint { mentions: Some(octets(&[3; 40])), ..Hint::WAKES }),
+        ("call", Hint::RINGS),
     ];
     set.each("hint", "the authenticated data of a message", hints);
     history(set);

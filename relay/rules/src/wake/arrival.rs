@@ -95,7 +95,7 @@ mod tests {
 
     fn text(room: RoomId, received: u64, tags: Option<[u8; 12]>) -> Arrival {
         let mentions = tags.map(|tags| Octets::new(tags.to_vec()).unwrap());
-        Arrival { room, received: Millis(received), hint: Some(Hint { wakes: true, mentions }) }
+        Arrival { room, received: Millis(received), hint: Some(Hint { mentions, ..Hint::WAKES }) }
     }
 
     fn mutes() -> Vec<Mute> {

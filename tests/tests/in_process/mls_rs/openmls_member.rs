@@ -74,7 +74,7 @@ impl OpenMlsMember {
     }
 
     pub(crate) fn encrypt(&mut self, text: &str) -> Vec<u8> {
-        let hint = Hint { wakes: true, mentions: None };
+        let hint = Hint::WAKES;
         self.room.as_mut().unwrap().seal_with_hint(&mut self.keys, &content(text), &hint).unwrap()
     }
 
