@@ -37,6 +37,13 @@ impl Arrival {
             && !find(mutes, &self.room).is_some_and(|mute| self.is_muted(mute))
     }
 
+    /// Checks whether it starts a call for which the device is to ring. Unlike a text, a call never gets through a mute.
+    #[must_use]
+    pub fn rings(&self, mutes: &[Mute]) -> bool {
+        self.hint.as_ref().is_some_and(|hint| hint.rings == Some(true))
+            && find(mutes, &self.room).is_none_or(|mute| self.received >= mute.until)
+    }
+
     fn is_muted(&self, mute: &Mute) -> bool {
         let Some(hint) = &self.hint else { return false };
         let mut keys =
@@ -136,5 +143,16 @@ mod tests {
         assert!(text(OTHER, 0, Some(TAGS)).wakes(&plain, &after));
         assert_eq!(inherited_mutes(&after, &GARDEN, OTHER), None);
         assert_eq!(inherited_mutes(&[], &GARDEN, OTHER), None);
+    }
+
+    #[test]
+    fn a_call_rings_unless_its_room_is_muted_whoever_it_mentions() {
+        let call = |room, received| {
+            let hint = Hint { mentions: Octets::new(TAGS.to_vec()).ok(), ..Hint::RINGS };
+            Arrival { room, received: Millis(received), hint: Some(hint) }
+        };
+        assert!(call(OTHER, 0).rings(&mutes()) && call(GARDEN, 1000).rings(&mutes()));
+        assert!(!call(GARDEN, 999).rings(&mutes()));
+        assert!(!text(OTHER, 0, None).rings(&[]) && !Arrival::request(OTHER, Millis(0)).rings(&[]));
     }
 }

@@ -4,6 +4,9 @@
 //!   growing pause. This suits an app that connects when it is woken.
 //! - With `each`, every message is followed by a wake-up, and there are no reminders. This suits an app that only shows a
 //!   notification.
+//!
+//! In both modes, the start of a call gets a short-lived wake-up at once. If the device does not react to it, an ordinary one follows as
+//! a *substitute*, because otherwise a phone without reception would never tell of the missed call.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -32,6 +35,13 @@ const FIRST_RETRY_MS: u64 = 8 * 1000;
 const MAX_RETRY_MS: u64 = 60 * MINUTE_MS;
 /// Number of attempts at one wake-up: they take about five hours.
 const MAX_TRIES: u32 = 13;
+/// Time for which a call rings, milliseconds.
+const RING_MS: u64 = MINUTE_MS;
+/// Maximum number of calls that wake a device at once within [`RINGS_PERIOD_MS`]. Any sender can claim that a message is a call.
+const MAX_RINGS: usize = 6;
+/// Maximum number of those from one room, so that one sender cannot use up the limit.
+const MAX_ROOM_RINGS: usize = 3;
+const RINGS_PERIOD_MS: u64 = 10 * MINUTE_MS;
 
 /// The wake-ups that one device got, and its next one.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
@@ -52,6 +62,10 @@ pub struct Schedule {
     waiting: BTreeSet<RoomId>,
     /// Number of wake-ups for each room since the device was last connected.
     counts: BTreeMap<RoomId, u32>,
+    /// The recent calls that have woken the device at once, also before that connection.
+    rings: Vec<(Millis, RoomId)>,
+    /// Time of the substitute for a call's wake-up.
+    substitute: Option<Millis>,
 }
 
 impl Schedule {
@@ -78,7 +92,7 @@ impl Schedule {
     /// Returns the time of the next attempt. There is none while one is under way.
     #[must_use]
     pub fn due(&self) -> Option<Millis> {
-        self.due.filter(|_| !self.is_sending())
+        self.due.into_iter().chain(self.substitute).min().filter(|_| !self.is_sending())
     }
 
     /// Checks whether an attempt is under way.
@@ -102,14 +116,13 @@ impl Schedule {
     /// Something that wakes the device has arrived in a room.
     pub fn arrive(&mut self, setup: &WakeSetup, room: RoomId, now: Millis) {
         self.newest = now;
-        let last = self.begun.unwrap_or(self.last);
-        let mut at = last.after(u64::from(setup.settings.every_minutes) * MINUTE_MS).max(now);
+        let mut at = self.earliest(setup).max(now);
         if setup.each {
             at = at.max(now.after(GATHER_MS));
             if self.count(room) >= MAX_QUICK {
-                at = at.max(last.after(SLOW_MS));
+                at = at.max(self.begun.unwrap_or(self.last).after(SLOW_MS));
             }
-        } else if self.sent > 0 || self.is_sending() {
+        } else if self.is_outstanding() {
             return;
         }
         // A push service that has failed is not asked earlier because more has arrived.
@@ -119,9 +132,35 @@ impl Schedule {
         }
     }
 
+    /// The start of a call has arrived in a room. Returns whether the device is to be woken for it now, apart from the attempts of this
+    /// schedule. If not, the call counts as an ordinary message.
+    pub fn ring(&mut self, setup: &WakeSetup, room: RoomId, now: Millis) -> bool {
+        self.rings.retain(|(at, _)| now < at.after(RINGS_PERIOD_MS));
+        let of_room = self.rings.iter().filter(|(_, other)| *other == room).count();
+        if self.rings.len() >= MAX_RINGS || of_room >= MAX_ROOM_RINGS || awake(&setup.settings, now) != now {
+            self.arrive(setup, room, now);
+            return false;
+        }
+        self.rings.push((now, room));
+        self.newest = now;
+        // A retry or a reminder will tell of the call, too.
+        if self.tries == 0 && (setup.each || !self.is_outstanding()) {
+            let at = awake(&setup.settings, self.earliest(setup).max(now.after(RING_MS)));
+            self.substitute.get_or_insert(at);
+        }
+        true
+    }
+
+    /// The device reads its mailbox without connecting. So it has got the wake-up for a call, which now counts like any other.
+    pub fn peek(&mut self, setup: &WakeSetup, now: Millis) {
+        if self.substitute.take().is_some() && !self.is_sending() {
+            self.finish(setup, now);
+        }
+    }
+
     /// An attempt begins. It covers everything that has arrived.
     pub fn begin(&mut self, now: Millis) {
-        (self.due, self.begun) = (None, Some(now));
+        (self.due, self.substitute, self.begun) = (None, None, Some(now));
         for room in std::mem::take(&mut self.waiting) {
             *self.counts.entry(room).or_default() += 1;
         }
@@ -141,12 +180,21 @@ impl Schedule {
         }
         let pause = (FIRST_RETRY_MS << self.tries).min(MAX_RETRY_MS).max(asked_ms.unwrap_or_default());
         self.due = Some(awake(&setup.settings, now.after(pause)));
-        (self.begun, self.tries) = (None, self.tries + 1);
+        (self.substitute, self.begun, self.tries) = (None, None, self.tries + 1);
     }
 
     /// The device has connected, so nothing is outstanding any more.
     pub fn connect(&mut self) {
-        *self = Self { last: self.last, ..Self::default() };
+        *self = Self { last: self.last, rings: std::mem::take(&mut self.rings), ..Self::default() };
+    }
+
+    /// Returns the end of the interval that the device wants between two wake-ups.
+    fn earliest(&self, setup: &WakeSetup) -> Millis {
+        self.begun.unwrap_or(self.last).after(u64::from(setup.settings.every_minutes) * MINUTE_MS)
+    }
+
+    fn is_outstanding(&self) -> bool {
+        self.sent > 0 || self.is_sending()
     }
 
     /// Notes that the next wake-up is for a room. Returns how many the room has had.
@@ -252,6 +300,17 @@ mod tests {
                 self.until(seconds);
                 self.schedule.arrive(&self.setup, room, at(seconds));
             }
+        }
+
+        /// Returns whether the call wakes the phone at once.
+        fn is_called(&mut self, room: RoomId, seconds: u64) -> bool {
+            self.until(seconds);
+            self.schedule.ring(&self.setup, room, at(seconds))
+        }
+
+        fn peeks(&mut self, seconds: u64) {
+            self.until(seconds);
+            self.schedule.peek(&self.setup, at(seconds));
         }
     }
 
@@ -361,5 +420,80 @@ mod tests {
         };
         assert_eq!(restored(&once), (Some(at(10 * MINUTE)), Millis(0)));
         assert_eq!(restored(&each), (None, START));
+    }
+
+    #[test]
+    fn a_call_wakes_at_once_and_only_once_just_after_another_wake_up() {
+        for (mut phone, first) in [(Phone::once(), 0), (Phone::each(), 2)] {
+            phone.setup.settings.every_minutes = 5;
+            phone.gets(GARDEN, [0]);
+            assert!(phone.is_called(BOB, 3));
+            phone.peeks(4);
+            assert_eq!(phone.until(9 * MINUTE), [first]);
+        }
+    }
+
+    #[test]
+    fn a_call_to_which_the_device_does_not_react_gets_an_ordinary_wake_up_after_the_ringing() {
+        for mut phone in [Phone::once(), Phone::each()] {
+            assert!(phone.is_called(BOB, 0));
+            phone.schedule.connect();
+            assert!(phone.is_called(BOB, 100) && phone.is_called(GARDEN, 110));
+            assert_eq!(phone.until(10 * MINUTE), [160]);
+        }
+    }
+
+    #[test]
+    fn any_later_wake_up_is_a_substitute_and_a_peek_cancels_no_other() {
+        let mut phone = Phone::each();
+        assert!(phone.is_called(BOB, 0));
+        phone.gets(GARDEN, [10]);
+        assert!(phone.is_called(BOB, 100));
+        phone.gets(GARDEN, [101]);
+        phone.peeks(102);
+        assert_eq!(phone.until(HOUR), [12, 103]);
+    }
+
+    #[test]
+    fn a_call_that_the_device_has_seen_is_reminded_of_or_covered_like_a_message() {
+        let (mut once, mut each) = (Phone::once(), Phone::each());
+        for phone in [&mut once, &mut each] {
+            assert!(phone.is_called(BOB, 0));
+            phone.peeks(1);
+        }
+        assert_eq!(once.until(HOUR), [1 + 10 * MINUTE]);
+        assert_eq!((each.until(HOUR), each.schedule.open_since(&each.setup)), (Vec::new(), at(1)));
+    }
+
+    #[test]
+    fn a_call_in_quiet_hours_waits_like_a_message() {
+        for phone in [Phone::once(), Phone::each()] {
+            let mut phone = phone.quiet(TUESDAY + 9 * 60, TUESDAY + 11 * 60);
+            assert!(!phone.is_called(BOB, 0));
+            assert_eq!(phone.until(HOUR + MINUTE), [HOUR]);
+        }
+    }
+
+    #[test]
+    fn false_calls_wake_a_few_times_even_across_connections_and_leave_room_for_others() {
+        let mut phone = Phone::once();
+        let mut rung = Vec::new();
+        for seconds in 0..15 * MINUTE {
+            if phone.is_called(GARDEN, seconds) {
+                rung.push(seconds);
+                phone.schedule.connect();
+            }
+        }
+        assert_eq!(rung, [0, 1, 2, 600, 601, 602]);
+        let others = (10..20).filter(|byte| phone.is_called(RoomId::new([*byte; 32]), 15 * MINUTE));
+        assert_eq!(others.count(), MAX_RINGS - MAX_ROOM_RINGS);
+    }
+
+    #[test]
+    fn a_call_does_not_hasten_the_retries_at_a_failing_service() {
+        let mut phone = Phone { is_service_down: true, ..Phone::each() };
+        phone.gets(GARDEN, [0]);
+        assert!(phone.is_called(BOB, 130));
+        assert_eq!(phone.until(300), [2, 10, 26, 58, 122, 250]);
     }
 }

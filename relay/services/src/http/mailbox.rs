@@ -28,11 +28,12 @@ pub(super) struct PeekQuery {
     responses((status = 200, description = "The items, oldest first.", body = MailboxResponse))
 )]
 pub(super) async fn peek(
-    State(App { store, sockets, reception, .. }): State<App>,
+    State(App { store, sockets, reception, wakes, .. }): State<App>,
     caller: Caller,
     QueryParams(PeekQuery { after }): QueryParams<PeekQuery>,
 ) -> ApiResult<Json<MailboxResponse>> {
     let _turn = reception.log_reads.take(caller.account).await;
+    wakes.peeked(&caller);
     let items = store.peek(*caller, MailboxSeq(after)).await.map_err(store_failed("reading a mailbox"))?;
     let items =
         items.iter().map(|item| WaitingItem { seq: item.seq.0, item: Base64(item.delivery.to_vec()) });

@@ -6,8 +6,9 @@ use std::sync::Arc;
 use posthouse_relay_rules::mailbox::MailboxKey;
 use posthouse_relay_rules::wake::Schedule;
 use posthouse_spec::client::http::{Mute, WakeSetup};
-use posthouse_spec::{AccountId, DeviceId, Millis};
+use posthouse_spec::{AccountId, DeviceId, Millis, RoomId};
 
+use super::sender::WakeKind;
 use super::subscription::Subscription;
 
 pub(super) struct Device {
@@ -21,6 +22,7 @@ pub(super) struct Device {
 pub(super) struct Attempt {
     pub(super) who: MailboxKey,
     pub(super) subscription: Arc<Subscription>,
+    pub(super) kind: WakeKind,
     /// Whether the mailbox must show that something still waits.
     pub(super) is_stale: bool,
     number: u64,
@@ -30,6 +32,8 @@ pub(super) struct Attempt {
 pub(super) struct Devices {
     all: BTreeMap<MailboxKey, Device>,
     due: BTreeSet<(Millis, MailboxKey)>,
+    /// Devices that are to be woken for a call now.
+    called: BTreeSet<MailboxKey>,
     /// Number of attempts so far.
     attempts: u64,
     /// Devices whose count of wake-ups the store lacks.
@@ -79,15 +83,30 @@ impl Devices {
         after != before
     }
 
+    /// Notes the start of a call for a device.
+    pub(super) fn ring(&mut self, who: &MailboxKey, room: RoomId, now: Millis) {
+        let mut rings = false;
+        self.reschedule(who, |schedule, setup| rings = schedule.ring(setup, room, now));
+        self.called.extend(rings.then_some(*who));
+    }
+
     pub(super) fn next_due(&self) -> Option<Millis> {
         self.due.first().map(|(at, _)| *at)
     }
 
-    /// Begins an attempt for each device that is due.
+    /// Begins an attempt for each device that is called or due.
     pub(super) fn begin_due(&mut self, now: Millis) -> Vec<Attempt> {
         let due: Vec<MailboxKey> =
             self.due.iter().take_while(|(at, _)| *at <= now).map(|(_, who)| *who).collect();
-        due.into_iter().filter_map(|who| self.begin(who, now)).collect()
+        let called = std::mem::take(&mut self.called);
+        let mut attempts: Vec<Attempt> = called.into_iter().filter_map(|who| self.call(who)).collect();
+        attempts.extend(due.into_iter().filter_map(|who| self.begin(who, now)));
+        attempts
+    }
+
+    fn call(&self, who: MailboxKey) -> Option<Attempt> {
+        let subscription = Arc::clone(&self.find(&who)?.subscription);
+        Some(Attempt { who, subscription, kind: WakeKind::Call, is_stale: false, number: 0 })
     }
 
     fn begin(&mut self, who: MailboxKey, now: Millis) -> Option<Attempt> {
@@ -96,7 +115,7 @@ impl Devices {
         let device = self.all.get_mut(&who)?;
         device.attempt = self.attempts;
         let (subscription, is_stale) = (Arc::clone(&device.subscription), device.schedule.is_stale(now));
-        Some(Attempt { who, subscription, is_stale, number: device.attempt })
+        Some(Attempt { who, subscription, kind: WakeKind::Ordinary, is_stale, number: device.attempt })
     }
 
     /// Checks that the device has neither connected nor changed its settings since an attempt began.

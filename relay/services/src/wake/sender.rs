@@ -19,6 +19,8 @@ use crate::printable;
 const TIMEOUT: Duration = Duration::from_secs(20);
 /// Time for which a push service keeps a wake-up for a device that is off, seconds: 4 hours.
 const KEEP: &str = "14400";
+/// The same for a call, seconds. It leaves some time to answer before the ringing ends.
+const KEEP_CALL: &str = "45";
 /// A newer wake-up replaces an older one with the same topic. Apple decodes it as base64, so its length must fit that.
 const TOPIC: &str = "posthouse-up";
 /// Content of every wake-up. Some push services deliver no empty messages.
@@ -27,6 +29,15 @@ const CONTENT: &[u8] = b"wake";
 const MAX_ANSWER: usize = 64 * 1024;
 /// Maximum length of the reason that a push service gives, characters.
 const MAX_REASON: usize = 200;
+
+/// What a wake-up is for.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum WakeKind {
+    /// Whatever waits for the device.
+    Ordinary,
+    /// A call that is ringing now. A gateway is not told the difference.
+    Call,
+}
 
 /// What became of a wake-up.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -127,12 +138,13 @@ impl WakeSender {
     }
 
     /// Sends a wake-up.
-    pub async fn send(&self, target: &WakeTarget, now: Millis) -> WakeOutcome {
+    pub async fn send(&self, target: &WakeTarget, kind: WakeKind, now: Millis) -> WakeOutcome {
         let sent = match target {
             WakeTarget::WebPush { endpoint, key, secret } => {
                 self.web_push(
                     endpoint,
                     key.as_ref().zip(secret.as_ref()).map(|(key, secret)| (&*key.0, &*secret.0)),
+                    kind,
                     now,
                 )
                 .await
@@ -149,6 +161,7 @@ impl WakeSender {
         &self,
         endpoint: &str,
         keys: Option<(&[u8], &[u8])>,
+        kind: WakeKind,
         now: Millis,
     ) -> Result<WakeOutcome, String> {
         let url = self.check(endpoint)?;
@@ -158,12 +171,15 @@ impl WakeSender {
             let mut request = self
                 .http
                 .post(url.clone())
-                .header("ttl", KEEP)
                 .header("urgency", "high")
-                .header("topic", TOPIC)
                 .header("authorization", &authorization)
                 // The library leaves it out for an empty body.
                 .header("content-length", body.len());
+            request = match kind {
+                WakeKind::Ordinary => request.header("ttl", KEEP).header("topic", TOPIC),
+                // With the topic, it would replace a wake-up that is kept for longer.
+                WakeKind::Call => request.header("ttl", KEEP_CALL),
+            };
             if keys.is_some() {
                 request = request.header("content-encoding", "aes128gcm");
             }
@@ -291,7 +307,9 @@ mod tests {
 
         // Settings from a time when the relay served only this machine.
         let endpoint = format!("https://127.0.0.1:{port}/up");
-        let outcome = sender.send(&WakeTarget::WebPush { endpoint, key: None, secret: None }, NOW).await;
+        let outcome = sender
+            .send(&WakeTarget::WebPush { endpoint, key: None, secret: None }, WakeKind::Ordinary, NOW)
+            .await;
         assert!(
             matches!(&outcome, WakeOutcome::Later { why, .. } if why.contains("public addresses")),
             "{outcome:?}"

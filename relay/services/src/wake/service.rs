@@ -21,7 +21,7 @@ use tokio::task::JoinSet;
 use tokio_util::sync::CancellationToken;
 
 use super::devices::{Attempt, Devices};
-use super::sender::{WakeOutcome, WakeSender};
+use super::sender::{WakeKind, WakeOutcome, WakeSender};
 use super::subscription::{Subscription, check_mutes, check_settings};
 use crate::accounts::store_failed;
 use crate::budget::rate_limit::SharedRateLimiter;
@@ -182,7 +182,13 @@ impl Wakes {
                     else {
                         continue;
                     };
-                    if arrival.wakes(&setup.settings, mutes) {
+                    if !arrival.wakes(&setup.settings, mutes) {
+                        continue;
+                    }
+                    if arrival.rings(mutes) {
+                        known.ring(who, arrival.room, now);
+                        has_changed = true;
+                    } else {
                         has_changed |= known
                             .reschedule(who, |schedule, setup| schedule.arrive(setup, arrival.room, now));
                     }
@@ -208,6 +214,14 @@ impl Wakes {
         let mut devices = self.0.devices.lock();
         devices.reschedule(who, |schedule, _| schedule.connect());
         if devices.outdated.contains(who) {
+            self.0.changed.notify_one();
+        }
+    }
+
+    /// A device reads its mailbox without connecting. Never blocks.
+    pub fn peeked(&self, who: &MailboxKey) {
+        let now = (self.0.clock)();
+        if self.0.devices.lock().reschedule(who, |schedule, setup| schedule.peek(setup, now)) {
             self.0.changed.notify_one();
         }
     }
@@ -244,7 +258,10 @@ impl Wakes {
                     sending.spawn(async move {
                         // In this order, so that waiting for a host takes no permit from others. No semaphore is ever closed.
                         let _permits = (host.acquire().await, all.acquire().await);
-                        wakes.wake(&attempt).await;
+                        match attempt.kind {
+                            WakeKind::Ordinary => wakes.wake(&attempt).await,
+                            WakeKind::Call => wakes.ring(&attempt).await,
+                        }
                         wakes.0.changed.notify_one();
                     });
                 }
@@ -303,14 +320,11 @@ impl Wakes {
     }
 
     async fn wake(&self, attempt: &Attempt) {
-        let (Inner { store, sessions, sender, clock, .. }, who) = (&*self.0, &attempt.who);
+        let who = &attempt.who;
         if !self.0.devices.lock().is_current(attempt) {
             return;
         }
-        // A suspended account cannot connect.
-        if sessions.is_online(who)
-            || store.suspension(&who.account).await.is_ok_and(|suspension| suspension.is_some())
-        {
+        if self.needs_none(who).await {
             return self.connected(who);
         }
         // Something new may arrive during this look, so another one follows.
@@ -318,7 +332,26 @@ impl Wakes {
             self.connected(who);
             return self.left(who);
         }
-        let outcome = sender.send(attempt.subscription.target(), clock()).await;
+        let outcome = self.send(attempt).await;
+        self.conclude(attempt, &outcome);
+    }
+
+    /// Sends the wake-up for a call. It is not retried, because the schedule has a substitute.
+    async fn ring(&self, attempt: &Attempt) {
+        if self.subscription(&attempt.who).is_some() && !self.needs_none(&attempt.who).await {
+            self.send(attempt).await;
+        }
+    }
+
+    /// Checks whether a device is connected, or cannot connect because its account is suspended.
+    async fn needs_none(&self, who: &MailboxKey) -> bool {
+        self.0.sessions.is_online(who)
+            || self.0.store.suspension(&who.account).await.is_ok_and(|suspension| suspension.is_some())
+    }
+
+    async fn send(&self, attempt: &Attempt) -> WakeOutcome {
+        let Inner { store, sender, clock, .. } = &*self.0;
+        let outcome = sender.send(attempt.subscription.target(), attempt.kind, clock()).await;
         let label = match &outcome {
             WakeOutcome::Sent => "sent",
             WakeOutcome::Gone => "gone",
@@ -329,7 +362,7 @@ impl Wakes {
         if outcome == WakeOutcome::Gone {
             self.forget_gone(attempt).await;
         }
-        self.conclude(attempt, &outcome);
+        outcome
     }
 
     fn conclude(&self, attempt: &Attempt, outcome: &WakeOutcome) {
@@ -445,19 +478,22 @@ impl Wakes {
             WakeTarget::Gateway { .. } => "gateway",
         };
         let host = subscription.host();
-        let service = match self.0.sender.send(subscription.target(), (self.0.clock)()).await {
-            WakeOutcome::Sent => {
-                hop(name, true, format!("{host} has accepted the wake-up; it should arrive in a few seconds"))
-            }
-            WakeOutcome::Gone => hop(
-                name,
-                false,
-                format!("{host} no longer knows this device: register the device there again"),
-            ),
-            WakeOutcome::Later { why, .. } | WakeOutcome::Refused(why) => {
-                hop(name, false, format!("{host}: {why}"))
-            }
-        };
+        let service =
+            match self.0.sender.send(subscription.target(), WakeKind::Ordinary, (self.0.clock)()).await {
+                WakeOutcome::Sent => hop(
+                    name,
+                    true,
+                    format!("{host} has accepted the wake-up; it should arrive in a few seconds"),
+                ),
+                WakeOutcome::Gone => hop(
+                    name,
+                    false,
+                    format!("{host} no longer knows this device: register the device there again"),
+                ),
+                WakeOutcome::Later { why, .. } | WakeOutcome::Refused(why) => {
+                    hop(name, false, format!("{host}: {why}"))
+                }
+            };
         Ok(WakeTestResponse { hops: vec![relay, service] })
     }
 }
