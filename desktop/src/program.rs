@@ -10,7 +10,7 @@ use posthouse_client::{Profile, Unlock};
 use posthouse_platform::Native;
 use posthouse_service::account::Account;
 use posthouse_window::folder::name_of;
-use posthouse_window::{Accounts, Host, Notice, Window};
+use posthouse_window::{Accounts, Host, Notice, NoticeKind, Window};
 use tokio::runtime::Handle;
 
 use crate::access::{Access, Target};
@@ -73,7 +73,10 @@ impl Host for Program {
 
     fn notifier(self: Arc<Self>, window: &Arc<Window>, profile: &Profile) -> Box<dyn FnMut(Notice) + Send> {
         let (mut notifier, window, profile) = (Notifier::new(profile), Arc::clone(window), name_of(profile));
-        Box::new(move |Notice { chat, title, text }| {
+        Box::new(move |Notice { kind, chat, title, text }| {
+            if kind == NoticeKind::RingEnded {
+                return notifier.stop_ringing(&chat);
+            }
             let target =
                 Target { profile: profile.clone(), show: Some(chat.clone()).filter(|chat| !chat.is_empty()) };
             let link = launcher::takes_clicks_as_links(&self.profile)
@@ -86,6 +89,7 @@ impl Host for Program {
                 chat,
                 title,
                 text,
+                rings: kind == NoticeKind::Ring,
                 action: window.settings.values().texts.open,
                 link,
                 on_click,

@@ -68,8 +68,9 @@ impl Host for Browser {
     /// Only the page can show a notification that a tap answers.
     fn notifier(self: Arc<Self>, _: &Arc<Window>, profile: &Profile) -> Box<dyn FnMut(Notice) + Send> {
         let profile = name_of(profile);
-        Box::new(move |Notice { chat, title, text }| {
-            let params = json!({ "profile": profile, "chat": chat, "title": title, "text": text });
+        Box::new(move |Notice { kind, chat, title, text }| {
+            let params =
+                json!({ "profile": profile, "kind": kind, "chat": chat, "title": title, "text": text });
             // A page that is this far behind is being told much else.
             let _ = self
                 .out

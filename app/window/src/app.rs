@@ -2,7 +2,7 @@
 
 use std::ops::Deref;
 use std::sync::Arc;
-use std::sync::atomic::Ordering;
+use std::sync::atomic::{AtomicUsize, Ordering};
 
 use parking_lot::Mutex;
 use posthouse_client::Profile;
@@ -38,6 +38,8 @@ pub struct Parts {
     pub(crate) last_ordered: Mutex<Option<oneshot::Receiver<()>>>,
     /// The key of the chat that a window has shown last. It opens again after a reload.
     pub(crate) shown_chat: Mutex<Option<String>>,
+    /// Number of this account's pages that a person looks at.
+    pub(crate) focused: AtomicUsize,
     /// The name and the file of a backup that waits until the page fetches it.
     pub(crate) backup: Mutex<Option<(String, File)>>,
     /// Held while a backup is prepared.
@@ -68,6 +70,7 @@ impl App {
             uploads: Uploads::new(profile.dir().to_owned()),
             last_ordered: Mutex::default(),
             shown_chat: Mutex::default(),
+            focused: AtomicUsize::new(0),
             backup: Mutex::default(),
             backup_turn: tokio::sync::Mutex::default(),
             summary: Mutex::new(AccountSummary::closed(&profile)),
@@ -78,6 +81,11 @@ impl App {
 
     pub(crate) fn account(&self) -> &Account {
         self.service.account()
+    }
+
+    /// Returns whether a person looks at a page that shows this account.
+    pub(crate) fn has_focus(&self) -> bool {
+        self.focused.load(Ordering::Relaxed) > 0
     }
 
     /// Returns the settings of the program, with the last backup of this account.

@@ -36,4 +36,4 @@ pub use notifications::pushed::PushedNews;
 pub use page::serve_page;
 pub use routes::routes;
 pub use settings::{SettingValues, Settings, Texts};
-pub use window::{Host, Notice, Window, random_token};
+pub use window::{Host, Notice, NoticeKind, Window, random_token};

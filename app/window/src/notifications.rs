@@ -1,18 +1,21 @@
-//! Tells the user of new messages, reactions, requests, applicants and failed messages: with a banner in the window that has the focus,
+//! Tells the user of new messages, calls, reactions, requests, applicants and failed messages: with a banner in the window that has the focus,
 //! or else with a notification of the system.
 
+mod calls;
 pub(crate) mod pushed;
 
 use std::sync::Arc;
 
 use posthouse_client::{MessageUpdate, ShownName, legible_line};
+use posthouse_runtime::time::{Instant, timeout};
 use posthouse_service::view::{MessageView, reaction_to_notify};
 use serde::Deserialize as _;
 use serde_json::{Value, json};
 
+use self::calls::{Calls, RINGING, RUNNING, Step};
 use crate::app::App;
 use crate::settings::{Notifications, Texts};
-use crate::window::{BannerKind, Notice, WindowEvent};
+use crate::window::{BannerKind, Notice, NoticeKind, WindowEvent};
 
 /// Title of a notification that names nobody.
 const PROGRAM: &str = "Posthouse";
@@ -21,6 +24,10 @@ const MAX_TEXT: usize = 200;
 /// The text for a reaction, and the same without what was written, until a page has given its own.
 const REACTION: &str = "Reacted {reaction} to “{text}”";
 const REACTED: &str = "Reacted to your message";
+/// The texts for calls, likewise.
+const INCOMING_CALL: &str = "Incoming call";
+const MISSED_CALL: &str = "Missed call";
+const RUNNING_CALL: &str = "Call in progress";
 
 /// Title and text of a notification.
 #[derive(Debug, PartialEq, Eq)]
@@ -34,19 +41,44 @@ pub(crate) fn follow(app: App) -> impl Future<Output = ()> {
     let mut events = app.service.events();
     async move {
         let mut show = Arc::clone(&app.window.host).notifier(&app.window, &app.profile);
-        while let Some(event) = events.next().await {
-            let event = with_failed_chat(&app, event).await;
-            let settings = app.settings.values();
-            let Some(shown) = describe(&event, settings.notifications, &settings.texts) else { continue };
-            if app.window.has_focus() {
-                // Fails if the window has just been closed.
-                let _ = app.window.banners.send(banner(&app, &event, shown));
-            } else {
-                let notice = notice(&app, &event, shown, settings.notifications).await;
-                show(notice);
+        let (mut calls, began) = (Calls::default(), Instant::now());
+        loop {
+            let next = match calls.deadline() {
+                Some(deadline) => timeout(deadline.saturating_sub(began.elapsed()), events.next()).await.ok(),
+                None => Some(events.next().await),
+            };
+            let steps = match next {
+                Some(Some(event)) => calls.take(event, began.elapsed()),
+                Some(None) => return,
+                None => calls.settle(began.elapsed()),
+            };
+            for step in steps {
+                let notice = match step {
+                    Step::Tell(event) => tell(&app, event).await,
+                    Step::Stop(chat) => Some(Notice::ring_ended(chat)),
+                };
+                notice.into_iter().for_each(&mut show);
             }
         }
     }
+}
+
+/// Shows the banner for an event, or else returns its notification.
+async fn tell(app: &App, event: Value) -> Option<Notice> {
+    let event = with_failed_chat(app, event).await;
+    let settings = app.settings.values();
+    let shown = describe(&event, settings.notifications, &settings.texts)?;
+    if event["type"] == RINGING {
+        // A page rings by itself, but only for the account that it shows.
+        if app.has_focus() {
+            return None;
+        }
+    } else if app.window.has_focus() {
+        // Fails if the window has just been closed.
+        let _ = app.window.banners.send(banner(app, &event, shown));
+        return None;
+    }
+    Some(notice(app, &event, shown, settings.notifications).await)
 }
 
 /// Adds the `chat` and its `chat_name` to the event of a failed message, which has only its number.
@@ -76,9 +108,12 @@ fn describe(event: &Value, wanted: Notifications, texts: &Texts) -> Option<Shown
     let is_for_me = event["mentioned"] == true || event["replies_to_me"] == true;
     let is_muted = event["muted_until"].as_u64() > Some(posthouse_client::now().0) && !is_for_me;
     let reacted = texts.reacted.as_deref().unwrap_or(REACTED);
+    let is_news = event["direction"] == "in" && event["unread"] == true && !is_muted;
+    let call = call_text(event, is_news, texts);
     // The title, the text, and the text without what was written.
     let (title, body, discreet) = match event["type"].as_str()? {
-        "message" if event["direction"] == "in" && event["unread"] == true && !is_muted => {
+        _ if call.is_some() => (who().unwrap_or_else(|| PROGRAM.to_owned()), call?.to_owned(), call?),
+        "message" if is_news && event["content"] != "call" => {
             (who()?, written(event).unwrap_or_else(|| texts.message.clone()), texts.message.as_str())
         }
         "marked" => {
@@ -100,9 +135,21 @@ fn describe(event: &Value, wanted: Notifications, texts: &Texts) -> Option<Shown
         Notifications::Sender => Some(Shown { title, text: discreet.to_owned() }),
         Notifications::Hidden => {
             let text = if event["type"] == "delivery" { &texts.failed } else { &texts.message };
-            Some(Shown { title: PROGRAM.to_owned(), text: text.clone() })
+            Some(Shown { title: PROGRAM.to_owned(), text: call.unwrap_or(text).to_owned() })
         }
     }
+}
+
+/// Returns the text for a call that is worth a notification.
+fn call_text<'a>(event: &Value, is_news: bool, texts: &'a Texts) -> Option<&'a str> {
+    let is_missed = is_news && event["content"] == "call" && event["notice"]["outcome"] == "missed";
+    let (text, default) = match event["type"].as_str()? {
+        RINGING => (&texts.incoming_call, INCOMING_CALL),
+        RUNNING if is_missed => (&texts.running_call, RUNNING_CALL),
+        "message" if is_missed => (&texts.missed_call, MISSED_CALL),
+        _ => return None,
+    };
+    Some(text.as_deref().unwrap_or(default))
 }
 
 /// Returns who has reacted to one of the user's messages and, if the message may be quoted, a text about it.
@@ -169,7 +216,8 @@ async fn notice(app: &App, event: &Value, Shown { mut title, text }: Shown, want
         let identity = app.service.call("whoami", json!({})).await.unwrap_or_default();
         title = format!("{title} → {}", identity["alias"].as_str().unwrap_or(&known));
     }
-    Notice { chat: chat_of(event), title, text }
+    let kind = if event["type"] == RINGING { NoticeKind::Ring } else { NoticeKind::News };
+    Notice { kind, chat: chat_of(event), title, text }
 }
 
 #[cfg(test)]

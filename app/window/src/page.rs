@@ -54,11 +54,14 @@ struct Focus<'a> {
 
 impl Focus<'_> {
     fn set(&self, has: bool) {
-        match (self.has.swap(has, Ordering::Relaxed), has) {
-            (false, true) => self.app.window.focused.fetch_add(1, Ordering::Relaxed),
-            (true, false) => self.app.window.focused.fetch_sub(1, Ordering::Relaxed),
-            _ => 0,
-        };
+        let had = self.has.swap(has, Ordering::Relaxed);
+        for focused in [&self.app.window.focused, &self.app.focused] {
+            match (had, has) {
+                (false, true) => focused.fetch_add(1, Ordering::Relaxed),
+                (true, false) => focused.fetch_sub(1, Ordering::Relaxed),
+                _ => 0,
+            };
+        }
     }
 }
 

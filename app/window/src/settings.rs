@@ -116,6 +116,15 @@ pub struct Texts {
     /// Shown instead of `reaction` if the message has no text, or its text must not be shown.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(crate) reacted: Option<String>,
+    /// Shown after the caller's name while a call rings.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(crate) incoming_call: Option<String>,
+    /// Shown after the caller's name when a call was missed.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(crate) missed_call: Option<String>,
+    /// Shown after the caller's name for a call that can be joined but does not ring, such as one in a large group.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(crate) running_call: Option<String>,
     /// The tray menu item that opens the window.
     pub open: String,
     /// The tray menu item that quits the app.
@@ -131,6 +140,9 @@ impl Default for Texts {
             failed: "A message was not sent".into(),
             reaction: None,
             reacted: None,
+            incoming_call: None,
+            missed_call: None,
+            running_call: None,
             open: "Open".into(),
             quit: "Quit".into(),
         }

@@ -62,12 +62,32 @@ pub trait Host: Send + Sync {
 /// A notification about a chat.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct Notice {
+    /// How it is shown.
+    pub kind: NoticeKind,
     /// The key of the chat, which a click opens.
     pub chat: String,
     /// Who has written.
     pub title: String,
     /// What was written, as far as the settings show it.
     pub text: String,
+}
+
+impl Notice {
+    pub(crate) fn ring_ended(chat: String) -> Self {
+        Self { kind: NoticeKind::RingEnded, chat, title: String::new(), text: String::new() }
+    }
+}
+
+/// How a notification is shown.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum NoticeKind {
+    /// Like any other.
+    News,
+    /// With a ring tone, where the system has one, and until the ringing ends.
+    Ring,
+    /// It is not shown, and withdraws the chat's notification if that rings.
+    RingEnded,
 }
 
 /// An event of the program for its pages.

@@ -124,6 +124,10 @@ impl Notifier {
         Self(Arc::default())
     }
 
+    /// Does nothing, because the library cannot withdraw a notification.
+    #[expect(clippy::unused_self, reason = "other systems need it")]
+    pub(crate) fn stop_ringing(&mut self, _chat: &str) {}
+
     /// Shows a notification. A click opens its chat, unless too many wait for one.
     pub(crate) fn show(&mut self, notice: Notice) {
         let waiting = Arc::clone(&self.0);

@@ -71,6 +71,9 @@ pub(crate) struct Notice {
     pub(crate) chat: String,
     pub(crate) title: String,
     pub(crate) text: String,
+    /// Whether it is about a call that rings.
+    #[cfg_attr(target_os = "macos", expect(dead_code, reason = "a notification has no ring tone"))]
+    pub(crate) rings: bool,
     /// The name of what a click does.
     #[cfg_attr(windows, expect(dead_code, reason = "a toast has no button"))]
     pub(crate) action: String,

@@ -54,7 +54,8 @@ import {CallError} from './call-error.js';
  * @property {(end: End, cause?: string) => void} onClose
  */
 
-/** @typedef {{profile: string, chat: string, title: string, text: string}} Notice */
+/** @typedef {'news' | 'ring' | 'ring-ended'} NoticeKind */
+/** @typedef {{profile: string, kind: NoticeKind, chat: string, title: string, text: string}} Notice */
 /** @typedef {{id: number, result?: unknown, error?: {message: string, data?: {code: string}}}} Answer */
 /** @typedef {{method: 'event', params: {type: string}} | {method: 'notify', params: Notice}} Notification */
 

@@ -38,14 +38,17 @@ function inTurn(change) {
 
 /** Shows the notifications and the badge of all accounts. */
 export function showNotifications() {
-  notified.subscribe((notice) => !isQuiet(quietHours(), new Date()) && inTurn(() => show(notice)));
+  notified.subscribe((notice) => {
+    if (notice.kind === 'ring-ended') closeWhere(({chat, rings}) => rings && chat === notice.chat, notice.profile);
+    else if (!isQuiet(quietHours(), new Date())) inTurn(() => show(notice));
+  });
   accountsChanged.subscribe(showBadge);
   // The service worker has counted what has arrived now.
   on('caught-up', showBadge);
 }
 
 /** @param {Notice} notice */
-async function show({profile, chat, title, text}) {
+async function show({profile, kind, chat, title, text}) {
   // A tag counts only within its registration. With the one that gets the push messages, a chat has one notification.
   const registration = (await wakeRegistration(profile)) ?? (await navigator.serviceWorker.ready);
   const tag = `${profile}/${chat}`;
@@ -54,10 +57,11 @@ async function show({profile, chat, title, text}) {
     // Safari keeps the earlier notification with a tag, and Firefox replaces it without a sound.
     if (!('renotify' in old)) old.close();
   }
-  const silent = Date.now() - (replaced.get(tag) ?? 0) < CATCH_UP_TIME;
+  const rings = kind === 'ring';
+  const silent = !rings && Date.now() - (replaced.get(tag) ?? 0) < CATCH_UP_TIME;
   const icon = siteUrl('icon-180.png');
-  const options = {body: text, icon, tag, silent, renotify: !silent, data: {profile, chat}};
-  await registration.showNotification(title, options);
+  const options = {body: text, icon, tag, silent, renotify: !silent, requireInteraction: rings};
+  await registration.showNotification(title, {...options, data: {profile, chat, rings}});
 }
 
 function showBadge() {
@@ -93,13 +97,13 @@ export function closeSeenNotifications(shell) {
 }
 
 /**
- * Closes notifications of the shown account.
- * @param {(data: {chat: string, isPushed?: boolean}) => boolean | undefined} isSeen
+ * Closes notifications of an account, by default of the shown one.
+ * @param {(data: {chat: string, isPushed?: boolean, rings?: boolean}) => boolean | undefined} isSeen
  */
-function closeWhere(isSeen) {
+function closeWhere(isSeen, profile = session.profile) {
   inTurn(async () => {
     for (const registration of await ownRegistrations())
       for (const notification of await registration.getNotifications())
-        if (notification.data?.profile === session.profile && isSeen(notification.data)) notification.close();
+        if (notification.data?.profile === profile && isSeen(notification.data)) notification.close();
   });
 }

@@ -1,13 +1,17 @@
 //! Notifications, by the Desktop Notifications Specification.
 
 use std::collections::VecDeque;
+use std::time::Duration;
 
-use notify_rust::{Notification, NotificationHandle, NotificationResponse};
+use notify_rust::{Hint, Notification, NotificationHandle, NotificationResponse};
 use posthouse_client::Profile;
 use tokio::runtime::Handle;
 use tokio::sync::watch;
 
 use crate::system::{MAX_CHATS, Notice, escaped};
+
+/// Time after which the server removes a ringing notification, in case the program has been killed.
+const MAX_RING_TIME: Duration = Duration::from_secs(70);
 
 /// The newest notification of each chat of an account, the chat that was used last at the end.
 pub(crate) struct Notifier(VecDeque<watch::Sender<Notice>>);
@@ -36,6 +40,14 @@ impl Notifier {
             self.0.pop_front();
         }
     }
+
+    /// Withdraws the notification of a chat if it rings.
+    pub(crate) fn stop_ringing(&mut self, chat: &str) {
+        self.0.retain(|known| {
+            let notice = known.borrow();
+            !notice.rings || notice.chat != chat
+        });
+    }
 }
 
 fn notification(notice: &Notice) -> Notification {
@@ -43,10 +55,16 @@ fn notification(notice: &Notice) -> Notification {
     // Servers read markup in the text.
     notification.appname("Posthouse").icon("posthouse").summary(&notice.title).body(&escaped(&notice.text));
     notification.action("default", &notice.action);
+    if notice.rings {
+        // It is not marked as critical, because that would override "Do not disturb".
+        notification.hint(Hint::Category("call.incoming".to_owned()));
+        notification.sound_name("phone-incoming-call").timeout(MAX_RING_TIME);
+    }
     notification
 }
 
-/// Shows the notifications of one chat, and opens the chat at a click. Blocks until the sender is dropped.
+/// Shows the notifications of one chat, and opens the chat at a click. Blocks until the sender is dropped, which also
+/// withdraws a notification that rings.
 fn follow(mut newest: watch::Receiver<Notice>, runtime: &Handle) {
     newest.mark_changed();
     let mut shown: Option<NotificationHandle> = None;
@@ -75,7 +93,12 @@ fn follow(mut newest: watch::Receiver<Notice>, runtime: &Handle) {
                 let notification = notification(&newest.borrow_and_update());
                 replace(shown, &notification)
             }
-            Some(Err(_)) => return,
+            Some(Err(_)) => {
+                if let Some(handle) = shown.filter(|_| newest.borrow().rings) {
+                    handle.close();
+                }
+                return;
+            }
             None => None,
         };
         if is_clicked {

@@ -1,6 +1,6 @@
 //! Notifications, as toasts.
 
-use std::collections::VecDeque;
+use std::collections::{HashMap, VecDeque};
 use std::hash::{DefaultHasher, Hash as _, Hasher as _};
 use std::path::PathBuf;
 
@@ -25,11 +25,13 @@ pub(crate) struct Notifier {
     profile: PathBuf,
     /// The newest toasts. Without a link, a click is reported only while its toast exists.
     shown: VecDeque<ToastNotification>,
+    /// Those of them that ring, by their chats.
+    ringing: HashMap<String, ToastNotification>,
 }
 
 impl Notifier {
     pub(crate) fn new(profile: &Profile) -> Self {
-        Self { profile: profile.dir().to_owned(), shown: VecDeque::new() }
+        Self { profile: profile.dir().to_owned(), shown: VecDeque::new(), ringing: HashMap::new() }
     }
 
     /// Shows a notification in the place of the last one of its chat.
@@ -39,18 +41,29 @@ impl Notifier {
         }
     }
 
+    /// Withdraws the notification of a chat if it rings.
+    pub(crate) fn stop_ringing(&mut self, chat: &str) {
+        if let Some(toast) = self.ringing.remove(chat) {
+            hide(&toast);
+        }
+    }
+
     fn try_show(&mut self, notice: Notice) -> Result<()> {
         if self.shown.is_empty() {
             self.register()?;
         }
         let document = XmlDocument::new()?;
-        document.LoadXml(&content(&notice.title, &notice.text, notice.link.as_deref()).into())?;
+        document
+            .LoadXml(&content(&notice.title, &notice.text, notice.link.as_deref(), notice.rings).into())?;
         let toast = ToastNotification::CreateToastNotification(&document)?;
         // A toast replaces the one with its tag, which is short.
         let mut chat = DefaultHasher::new();
         (&self.profile, &notice.chat).hash(&mut chat);
         let tag = format!("{:x}", chat.finish()).into();
         toast.SetTag(&tag)?;
+        if notice.rings {
+            self.ringing.insert(notice.chat.clone(), toast.clone());
+        }
         // This event is reliable only while the toast is on the screen, and not in the notification centre.
         if notice.link.is_none() {
             toast.Activated(&TypedEventHandler::new(move |_, _| {
@@ -79,9 +92,12 @@ impl Notifier {
 impl Drop for Notifier {
     /// Withdraws the toasts. Nobody would answer a click, and Windows would keep their texts.
     fn drop(&mut self) {
-        for toast in &self.shown {
-            let _ = ToastNotificationManager::CreateToastNotifierWithId(&SENDER.into())
-                .and_then(|all| all.Hide(toast));
-        }
+        self.shown.iter().for_each(hide);
     }
+}
+
+fn hide(toast: &ToastNotification) {
+    // The user may have dismissed it.
+    let _ =
+        ToastNotificationManager::CreateToastNotifierWithId(&SENDER.into()).and_then(|all| all.Hide(toast));
 }

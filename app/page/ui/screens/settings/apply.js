@@ -33,6 +33,9 @@ export async function applySettings(current) {
     failed: t('notification.failed'),
     reaction: t('notification.reaction', {reaction: '{reaction}', text: '{text}'}),
     reacted: t('notification.reacted'),
+    incoming_call: t('notification.call'),
+    missed_call: t('notification.call.missed'),
+    running_call: t('notification.call.running'),
     open: t('open'),
     quit: t('quit'),
   };
