@@ -134,6 +134,10 @@ fixed_bytes! {
     /// Identifies a device's slot of one kind in one room. It is random, so that other relays
     /// cannot tell which device it belongs to.
     SlotTag[16];
+    /// A call: random bytes that the caller chooses.
+    CallId[8];
+    /// One stay of one device in a call: random bytes that the device chooses.
+    CallSession[8];
     /// An Ed25519 signature.
     Signature[64];
 }

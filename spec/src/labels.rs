@@ -84,6 +84,8 @@ labels! {
     /// Part of the associated data when a message is encrypted again for a device that could not
     /// decrypt it.
     AGAIN_SEAL = "posthouse/again-seal/1";
+    /// Part of the associated data when a signal of a call is encrypted for one device.
+    CALL_SEAL = "posthouse/call-seal/1";
     /// Part of the associated data when records are encrypted for the admins of a group.
     ADMIN_SEAL = "posthouse/admin-seal/1";
     /// The `info` of the HPKE encryption of a mailbag to its destination relay.

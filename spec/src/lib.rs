@@ -25,6 +25,7 @@ pub mod account;
 pub mod address;
 pub mod backoff;
 pub mod blob;
+pub mod call;
 pub mod card;
 pub mod cbor;
 pub mod client;

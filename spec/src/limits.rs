@@ -71,6 +71,18 @@ pub const MAX_NODES: usize = 64;
 pub const MAX_HOLDERS: usize = 4;
 /// Maximum number of circuit relays in a manifest.
 pub const MAX_CIRCUITS: usize = 4;
+/// Maximum number of devices in a call.
+pub const MAX_CALL_DEVICES: usize = 8;
+/// Maximum number of links that a device keeps, including those to devices that are about to leave a full call.
+pub const MAX_CALL_LINKS: usize = 12;
+/// Longest session description of a link, bytes.
+pub const MAX_DESCRIPTION: usize = 32 * 1024;
+/// Longest ICE candidate, bytes.
+pub const MAX_CANDIDATE: usize = 256;
+/// Maximum number of late ICE candidates of one side of a link.
+pub const MAX_CANDIDATES: usize = 64;
+/// Largest encrypted link signal, bytes.
+pub const MAX_LINK_SIGNAL: usize = 36 * 1024;
 /// Maximum number of TURN URLs in a manifest.
 pub const MAX_TURN_URLS: usize = 4;
 /// Longest name or password of a TURN ticket, bytes.

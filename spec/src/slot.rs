@@ -6,6 +6,7 @@
 //! The sender is authenticated inside, by a signature or by the key, so that relays learn neither
 //! the content nor which member sent it.
 
+use crate::call::CallBeacon;
 use crate::cbor::List;
 use crate::ids::{Epoch, MessageStub, Millis, RoomId, SlotVersion};
 use crate::limits::{MAX_RECEIPTS, MAX_SLOT};
@@ -98,5 +99,7 @@ choice! {
     pub enum EphemeralBody {
         /// `true` if the sender is typing now.
         1 => Typing(bool),
+        /// The sender is in a call.
+        2 => Call(CallBeacon),
     }
 }

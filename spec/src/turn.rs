@@ -4,13 +4,13 @@ use crate::cbor::Text;
 use crate::limits::MAX_TICKET_TEXT;
 use crate::record;
 
-/// The path at which a signed-in device requests a [`Ticket`], by a `POST` without a body.
+/// The path at which a signed-in device requests a [`TurnTicket`], by a `POST` without a body.
 pub const TICKET_PATH: &str = "/v1/calls/ticket";
 
 record! {
     /// A short-lived TURN credential. The server forwards packets only between holders of the same
     /// ticket.
-    pub struct Ticket {
+    pub struct TurnTicket {
         /// The TURN username: the expiry in seconds since 1970, a colon, and a random text.
         1 => name: Text<MAX_TICKET_TEXT>,
         /// The TURN password.

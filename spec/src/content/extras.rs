@@ -3,6 +3,7 @@
 
 use super::{Attachment, LinkPreview, MimiContent};
 use super::{AuthorSignature, Count, GroupMention, Head};
+use crate::call::CallStart;
 use crate::cbor::{Cbor, List, Malformed, Octets, Reader, Writer};
 use crate::ids::{AccountId, Millis};
 use crate::limits::{MAX_FILES, MAX_GROUP_MENTIONS, MAX_MENTIONS, MENTION_SECRET_LEN};
@@ -50,6 +51,8 @@ record! {
         -14 => group_mentions: Option<List<GroupMention, MAX_GROUP_MENTIONS>>,
         /// `true` if an admin lets the room grow regardless of older clients. The text is only for those.
         -15 => allows_growth: Option<bool>,
+        /// The call that the message starts. The text is only for clients that do not know calls.
+        -16 => call: Option<CallStart>,
     }
 }
 

@@ -8,6 +8,7 @@ use super::{
     AdminRecords, BannedHome, ChainNews, Gap, LeftOut, MentionRule, MimiContent, Newest, Readmission,
 };
 use super::{HistoryRule, PassedHistory};
+use crate::call::CallSignal;
 use crate::cbor::{Cbor as _, List, Malformed, Octets};
 use crate::directory::{TeamChoice, TeamRule};
 use crate::ids::Epoch;
@@ -80,6 +81,8 @@ record! {
         -28 => history: Option<PassedHistory>,
         /// A part of the awaited members, if there are too many for `awaited`.
         -29 => some_awaited: Option<List<AccountId, MAX_LISTED>>,
+        /// A signal of a call.
+        -30 => call: Option<CallSignal>,
     }
 }
 

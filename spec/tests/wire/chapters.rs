@@ -17,6 +17,7 @@ const CHAPTERS: &[&str] = &[
     "media.md",
     "moving.md",
     "directory.md",
+    "calls.md",
 ];
 
 fn all() -> String {

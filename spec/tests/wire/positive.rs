@@ -63,6 +63,7 @@ pub(crate) fn all() -> Vec<Vector> {
     clients(&mut set);
     contents_of_messages(&mut set);
     directory(&mut set);
+    calls(&mut set);
     set.vectors
 }
 
@@ -165,12 +166,63 @@ fn manifests(set: &mut VectorSet) {
     let calls =
         posthouse_spec::manifest::Manifest { turn: Some(list(urls.map(text).into())), ..manifest(false) };
     set.put("manifest/turn", "manifest", "with a TURN server", calls.to_cbor());
-    let ticket = posthouse_spec::turn::Ticket {
+    let ticket = posthouse_spec::turn::TurnTicket {
         name: text("1790000600:5f0c2a9be1d47783"),
         password: text("3q2+7wAAAAAAAAAAAAAAAAAAAAA="),
     };
-    set.one("ticket", "a TURN credential", &ticket);
+    set.one("turn-ticket", "a TURN credential", &ticket);
     set.signed("signed-manifest", &manifest(true));
+}
+
+fn calls(set: &mut VectorSet) {
+    use posthouse_spec::call::{
+        CallAction, CallBeacon, CallJoin, CallLeave, CallSignal, CallStart, LinkOffer, LinkSignal, LinkStep,
+        SealedLinkSignal,
+    };
+    use posthouse_spec::{CallId, CallSession, DeviceId};
+
+    set.file = "calls";
+    let (call, session, other) =
+        (CallId::new(fill(0xc0)), CallSession::new(fill(0xd0)), CallSession::new(fill(0xe0)));
+    let ticket =
+        Some(posthouse_spec::turn::TurnTicket { name: text("1790000600:5f0c"), password: text("3q2+7w==") });
+    let join = CallJoin {
+        session,
+        linked: list(vec![other]),
+        ticket: ticket.clone(),
+        is_private: false,
+        merged: None,
+    };
+    let leave = CallLeave { session, seconds: Some(90) };
+    let sealed = SealedLinkSignal { device: DeviceId::new(fill(0x20)), sealed: octets(b"sealed") };
+    let offer =
+        LinkOffer { description: text("v=0"), offerer_ticket: None, joiner_ticket: ticket, is_private: true };
+    set.one("call-start", "a video call", &CallStart { call, video: true });
+    set.one("call-join", "a device that keeps one link", &join);
+    set.one("call-leave", "after a minute and a half", &leave);
+    set.one("sealed-link-signal", "a signal for one device", &sealed);
+    set.one("call-signal", "a decline", &CallSignal { call, action: CallAction::Decline(true) });
+    let actions = vec![
+        ("join", CallAction::Join(join)),
+        ("leave", CallAction::Leave(leave)),
+        ("decline", CallAction::Decline(true)),
+        ("link", CallAction::Link(sealed)),
+    ];
+    set.each("call-action", "one of the choices", actions);
+    set.one("link-offer", "only the joiner's relay has a TURN server", &offer);
+    let answer = LinkStep::Answer(text("v=0"));
+    set.one(
+        "link-signal",
+        "an answer",
+        &LinkSignal { from: session, to: other, link: 1, step: answer.clone() },
+    );
+    let candidates = LinkStep::Candidates(list(vec![text("candidate:1 1 udp 1 192.0.2.1 50000 typ relay")]));
+    let steps = vec![("offer", LinkStep::Offer(offer)), ("answer", answer), ("candidates", candidates)];
+    set.each("link-step", "one of the choices", steps);
+    let beacon = CallBeacon { call, session, rings: true, is_new: false };
+    set.one("call-beacon", "a caller who waits for an answer", &beacon);
+    let body = posthouse_spec::slot::EphemeralBody::Call(beacon);
+    set.put("ephemeral-body/call", "ephemeral-body", "a beacon", body.to_cbor());
 }
 
 fn rooms(set: &mut VectorSet) {

@@ -9,6 +9,7 @@ pub(crate) const FILES: &[&str] = &[
     "account.rs",
     "manifest.rs",
     "turn.rs",
+    "call.rs",
     "room.rs",
     "card.rs",
     "hint.rs",

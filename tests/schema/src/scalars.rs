@@ -12,6 +12,8 @@ pub(crate) fn find(name: &str) -> Option<Definition> {
         "AccountId" => (Type::String, "Id of an account, in lower-case hexadecimal."),
         "Alias" => (Type::String, "An address, such as `alice@a.example`."),
         "Base64" => (Type::String, "Bytes, as base64url without padding."),
+        "CallId" => (Type::String, "Id of a call, in lower-case hexadecimal."),
+        "CallSession" => (Type::String, "Id of one stay of a device in a call, in lower-case hexadecimal."),
         "Conversation" => (Type::String, "A chat: the alias of a person, or the id of a room."),
         "DeviceId" => (Type::String, "Id of a device, in lower-case hexadecimal."),
         "Domain" => (Type::String, "Domain of a relay, such as `a.example`."),
