@@ -12,6 +12,7 @@
 mod acme;
 mod admin;
 mod blob_settings;
+mod calls;
 mod circuits;
 mod cluster;
 mod codes;
@@ -40,6 +41,7 @@ mod web;
 pub use self::acme::{AcmeConfig, AcmeSettings, ExternalAccount};
 pub use self::admin::AdminConfig;
 pub use self::blob_settings::BlobSettings;
+pub use self::calls::{CallServer, CallSettings, CallsConfig, TurnTransport, TurnUrl};
 pub use self::circuits::CircuitsConfig;
 pub use self::cluster::{ClusterConfig, ClusterSettings, StoreConfig};
 pub use self::codes::{CodeSettings, CodesConfig, Gateway, MailSettings, MailTls, Secret};

@@ -15,9 +15,10 @@ use crate::identity::manifest;
 use crate::identity::manifest::ManifestError;
 
 /// Keys that name files or folders. A value with `://` is no path.
-const FILES: [&str; 12] = [
+const FILES: [&str; 13] = [
     "acme.eab_key_file",
     "acme.root",
+    "calls.turn_secret_file",
     "codes.smtp_password_file",
     "codes.webhook_key_file",
     "http.certificate",
@@ -198,6 +199,7 @@ mod tests {
             addresses: Vec::new(),
             mailbags: None,
             circuits: Vec::new(),
+            turn: Vec::new(),
             client_url: "http://127.0.0.1:2".into(),
         };
         manifest::current(folder, &keys, &says, NOW).unwrap();

@@ -8,6 +8,7 @@ use serde::{Deserialize, Deserializer, Serialize};
 
 use super::acme::AcmeConfig;
 use super::admin::AdminConfig;
+use super::calls::CallsConfig;
 use super::circuits::CircuitsConfig;
 use super::cluster::{ClusterConfig, StoreConfig};
 use super::codes::CodesConfig;
@@ -67,6 +68,8 @@ pub struct Config {
     pub mailbags: MailbagsConfig,
     /// Files of clients.
     pub media: MediaConfig,
+    /// The TURN server for calls.
+    pub calls: CallsConfig,
     /// Connections through a third relay.
     pub circuits: CircuitsConfig,
     /// Rate limits for each other relay.
@@ -186,6 +189,7 @@ impl Default for Config {
             peers: PeersConfig::default(),
             mailbags: MailbagsConfig::default(),
             media: MediaConfig::default(),
+            calls: CallsConfig::default(),
             circuits: CircuitsConfig::default(),
             peer_limits: PeerLimitsConfig::default(),
             limits: LimitsConfig::default(),

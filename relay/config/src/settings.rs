@@ -12,6 +12,7 @@ use tracing_subscriber::EnvFilter;
 use tracing_subscriber::filter::LevelFilter;
 
 use super::acme::AcmeSettings;
+use super::calls::{CallSettings, Surroundings};
 use super::cluster::ClusterSettings;
 use super::codes::CodeSettings;
 use super::form::{Form, names_loopback};
@@ -134,6 +135,8 @@ pub struct Settings {
     pub mailbags: MailbagSettings,
     /// Files of clients.
     pub media: MediaSettings,
+    /// The TURN server for calls.
+    pub calls: CallSettings,
     /// Connections through a third relay.
     pub circuits: posthouse_federation::Circuits,
     /// Rate limits for each other relay.
@@ -220,6 +223,13 @@ impl Config {
         let media = self.media.settings(&self.data, self.limits.retention_days, &mut form.0);
         let postgres = self.store.settings(&mut form);
         let cluster = self.cluster(media.as_ref(), &mut form);
+        let listen = http.iter().map(|http| &http.listen).chain(peers.iter().flat_map(|peers| &peers.listen));
+        let relay = Surroundings {
+            listen: listen.copied().collect(),
+            public_url: public_url.as_deref(),
+            is_cluster: cluster.is_some(),
+        };
+        let calls = self.calls.settings(&relay, &mut form);
         let (Some(domain), Some(http), Some(peers), Some(media), Some(registration), Some(log_format), true) =
             (domain, http, peers, media, registration, log_format, form.0.is_empty())
         else {
@@ -242,6 +252,7 @@ impl Config {
             peers,
             mailbags,
             media,
+            calls,
             circuits,
             peer_limits,
             retention_ms: self.limits.retention_days * DAY_MS,

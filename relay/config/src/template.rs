@@ -57,6 +57,7 @@ fn with_values(file: &Path, config: &Config) -> Result<String, toml::ser::Error>
         &mut config.http.key,
         &mut config.peers.overrides,
         &mut config.media.access_key_file,
+        &mut config.calls.turn_secret_file,
         &mut config.codes.smtp_password_file,
         &mut config.codes.webhook_key_file,
         &mut config.sign_in.client_secret_file,

@@ -18,6 +18,9 @@ pub struct Ready {
     /// The URL of the port for administration, if there is one.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub admin: Option<String>,
+    /// The URLs of its TURN server, if it has one.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub turn: Vec<String>,
 }
 
 impl fmt::Display for Ready {

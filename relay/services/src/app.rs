@@ -14,6 +14,7 @@ use crate::accounts::Accounts;
 use crate::blobs::Blobs;
 use crate::budget::shares::Shares;
 use crate::budget::{MemoryBudget, Turns};
+use crate::calls::Calls;
 use crate::hub::RoomService;
 use crate::network::Network;
 use crate::registration::Registrar;
@@ -47,6 +48,8 @@ pub struct App {
     pub blobs: Blobs,
     /// Wake-ups for devices that are not connected.
     pub wakes: Wakes,
+    /// Tickets for the TURN server.
+    pub calls: Calls,
     /// The WebSocket connections.
     pub sockets: Arc<SessionContext>,
     /// The store.

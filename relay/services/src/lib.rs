@@ -3,7 +3,7 @@
 //! - Clients: [`http`] is the API, on the state in [`app`]. [`accounts`] handles accounts and devices,
 //!   [`registration`] the codes and sign-ins of new people, and [`sessions`] the WebSocket connections that carry
 //!   the messages. [`budget`] divides memory and time among clients, which are told apart by [`client_address`].
-//!   [`web_apps`] lets pages in.
+//!   [`web_apps`] lets pages in, and [`calls`] issues tickets for the TURN server.
 //! - Other relays: [`network`] sends requests to them, and [`federation`] receives and answers theirs. The protocol
 //!   itself is the crate `posthouse-federation`.
 //! - Both use [`hub`], which orders and applies changes of rooms, and [`blobs`] for files.
@@ -18,6 +18,7 @@ pub mod acme;
 pub mod app;
 pub mod blobs;
 pub mod budget;
+pub mod calls;
 pub mod client_address;
 pub mod cluster;
 pub mod error;

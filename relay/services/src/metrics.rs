@@ -9,6 +9,7 @@ use std::sync::OnceLock;
 use metrics::{Label, Unit, describe_counter, describe_gauge, describe_histogram};
 use metrics_exporter_prometheus::{Matcher, PrometheusBuilder, PrometheusHandle};
 use posthouse_relay_store::{BATCH_ITEMS, COMMIT_SECONDS};
+use posthouse_relay_turn::metric_names as turn;
 
 /// Requests refused, by reason.
 pub const HTTP_REFUSALS: &str = "posthouse_http_refusals_total";
@@ -124,6 +125,8 @@ pub const MEDIA_FAILURES: &str = "posthouse_media_failures_total";
 pub const MEDIA_MISSING: &str = "posthouse_media_missing_files";
 /// 1 if the place for files belongs to this store, otherwise 0.
 pub const MEDIA_OWNED: &str = "posthouse_media_owned";
+/// Tickets that were issued for the TURN server.
+pub const TURN_TICKETS: &str = "posthouse_turn_tickets_total";
 /// Relays that signed two manifests for one position.
 const MANIFEST_EVIDENCE: &str = "posthouse_manifest_evidence_total";
 
@@ -315,6 +318,15 @@ fn describe() {
         "Files that the store lists but that are missing from the file storage."
     );
     describe_gauge!(MEDIA_OWNED, "1 if the file storage belongs to this store, otherwise 0.");
+    describe_counter!(TURN_TICKETS, Unit::Count, "Tickets issued for the TURN server.");
+    describe_gauge!(turn::ALLOCATIONS, Unit::Count, "Open allocations of the TURN server.");
+    describe_counter!(turn::BYTES, Unit::Bytes, "Bytes of calls that the TURN server has forwarded.");
+    describe_counter!(turn::DROPPED, Unit::Count, "Packets that the TURN server has dropped, by reason.");
+    describe_counter!(
+        turn::REFUSALS,
+        Unit::Count,
+        "Requests that the TURN server has refused, by error code."
+    );
     describe_traffic();
 }
 
@@ -381,7 +393,7 @@ mod tests {
     #[test]
     fn alerts_and_the_dashboard_name_metrics_that_exist() {
         let root = Path::new(env!("CARGO_MANIFEST_DIR"));
-        let known = names_in(&["store", "services"]);
+        let known = names_in(&["store", "turn", "services"]);
         for file in ["alerts.yml", "grafana.json"] {
             let text = std::fs::read_to_string(root.join("../../docs/operator").join(file)).unwrap();
             let words = text.split(|c: char| !c.is_ascii_lowercase() && c != '_');
@@ -417,7 +429,7 @@ mod tests {
 
     #[test]
     fn everything_that_is_counted_is_explained() {
-        let found = names_in(&[".", "store", "config", "services", "operator", "../federation"]);
+        let found = names_in(&[".", "store", "config", "turn", "services", "operator", "../federation"]);
         assert!(found.len() > 40, "{found:?}");
         let recorder = PrometheusBuilder::new().build_recorder();
         let text = metrics::with_local_recorder(&recorder, || {

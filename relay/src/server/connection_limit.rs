@@ -120,7 +120,7 @@ impl<S> Accept<TcpStream, S> for ConnectionLimit {
         };
         let state = Arc::new(state);
         let deadline = Some(Box::pin(sleep(self.0.first_request_timeout)));
-        let limited = LimitedStream { stream, deadline, state: Arc::clone(&state), _permit: permit };
+        let limited = LimitedStream { stream, deadline, state: Arc::clone(&state), permit: Some(permit) };
         // Frames are small and must not be delayed.
         ready(limited.stream.set_nodelay(true).map(|()| (limited, TrackedService { service, state })))
     }
@@ -140,7 +140,7 @@ enum CountedShares {
     Unanswered((Share<AddressBlock>, Share<AddressBlock>)),
     /// A request was answered.
     Answered(#[expect(dead_code, reason = "held until it is dropped")] Share<AddressBlock>),
-    /// The connection is a WebSocket, or belongs to a proxy.
+    /// The connection is a WebSocket, carries TURN, or belongs to a proxy.
     #[default]
     Free,
 }
@@ -195,10 +195,18 @@ pub(super) struct LimitedStream {
     /// The time limit for the first request.
     deadline: Option<Pin<Box<Sleep>>>,
     state: Arc<ConnectionState>,
-    _permit: OwnedSemaphorePermit,
+    permit: Option<OwnedSemaphorePermit>,
 }
 
 impl LimitedStream {
+    /// Frees a connection that does not carry HTTP from all these limits, and returns its socket. Its new owner has its own limits.
+    pub(super) fn leave_limits(&mut self) -> &TcpStream {
+        drop(self.permit.take());
+        self.deadline = None;
+        *self.state.shares.lock() = CountedShares::Free;
+        &self.stream
+    }
+
     /// Checks whether the first request is overdue.
     fn is_overdue(&mut self, cx: &mut Context<'_>) -> bool {
         let Some(deadline) = &mut self.deadline else { return false };

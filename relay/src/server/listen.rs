@@ -146,8 +146,11 @@ pub(super) fn with_peer_id(listening: &[String], node: &PublicKey) -> Vec<String
     quic.into_iter().chain(tcp).map(|address| format!("{address}{suffix}")).collect()
 }
 
-/// Returns the URL for clients if none is configured.
+/// Returns the URL for clients: the configured one, or that of the port which is bound.
 pub(super) fn client_url(settings: &Settings, bound: &str) -> String {
+    if let Some(url) = &settings.public_url {
+        return url.clone();
+    }
     let Some((scheme, address)) = bound.split_once("://") else { return bound.to_owned() };
     match address.parse::<SocketAddr>() {
         // The certificate is for the domain, not for an address.

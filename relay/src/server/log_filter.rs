@@ -17,6 +17,7 @@ const ALIASES: &[(&str, &str)] = &[
     ("store", "posthouse_relay_store"),
     ("config", "posthouse_relay_config"),
     ("identity", "posthouse_relay_config::identity"),
+    ("turn", "posthouse_relay_turn"),
     ("operator", "posthouse_relay_operator"),
     ("cli", "posthouse_relay_operator::commands"),
     ("durable", "posthouse_relay_store::durable"),
@@ -30,7 +31,8 @@ const ALIASES: &[(&str, &str)] = &[
 
 /// Parses the value of `log.level`.
 pub(super) fn filter(level: &str) -> Result<EnvFilter, ParseError> {
-    let mut directives = Vec::new();
+    // This library warns of each malformed packet, which anyone can send.
+    let mut directives = vec!["stun_types=off".to_owned()];
     for directive in level.split(',') {
         directives.push(directive.to_owned());
         let Some(path) = directive.trim_start().strip_prefix(PROGRAM) else { continue };

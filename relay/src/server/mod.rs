@@ -17,6 +17,7 @@ mod process;
 mod reload;
 mod services;
 mod tasks;
+mod turn;
 
 use std::sync::Arc;
 use std::time::Duration;

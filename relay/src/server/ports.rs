@@ -16,12 +16,14 @@ use posthouse_relay_services::acme;
 use posthouse_relay_services::acme::challenges::Challenges;
 use posthouse_relay_services::acme::{certificate, renewal};
 use posthouse_relay_services::web_apps::open_to_pages;
+use posthouse_relay_turn::TurnServer;
 use tokio_util::sync::CancellationToken;
 
 use super::certificates::Certificates;
 use super::connection_limit::ConnectionLimit;
 use super::error::StartError;
 use super::process::Process;
+use super::turn::{SharedTls, TurnPorts};
 use super::{listen, tasks};
 
 /// Maximum time for running requests to complete during shutdown.
@@ -76,6 +78,7 @@ pub(super) struct Routers {
 pub(super) struct Ports {
     clients: WebPort,
     admin: Option<WebPort>,
+    turn: Option<TurnPorts>,
     tls: PortTls,
 }
 
@@ -92,13 +95,16 @@ impl Ports {
                 tls.certificates.clone().filter(|_| !address.ip().is_loopback()),
             )
         });
-        Ok(Self { clients, admin: admin.transpose()?, tls })
+        Ok(Self { clients, admin: admin.transpose()?, turn: TurnPorts::bind(settings), tls })
     }
 
     /// Returns the addresses, without those for other relays.
     pub(super) fn ready(&self, process: &Process) -> Ready {
         let (domain, admin) = (process.settings.domain.to_string(), self.admin.as_ref().map(WebPort::url));
-        Ready { domain, http: self.clients.url(), peers: Vec::new(), admin }
+        let (http, turn_port) = (self.clients.url(), self.turn.as_ref().and_then(|turn| turn.port));
+        let client_url = listen::client_url(&process.settings, &http);
+        let turn = process.settings.calls.announced(&client_url, turn_port, self.clients.tls.is_some());
+        Ready { domain, http, peers: Vec::new(), admin, turn }
     }
 
     /// Serves until the process stops. It must hold the lock of the data folder.
@@ -106,10 +112,12 @@ impl Ports {
         let control = ControlSocket::bind(&process.settings.data)?;
         process.tasks.spawn(control.serve(routers.control, process.stop.clone()).boxed());
         if let Some(admin) = self.admin {
-            process.tasks.spawn(admin.serve(process, routers.admin)?.boxed());
+            process.tasks.spawn(admin.serve(process, routers.admin, None)?.boxed());
         }
         let clients = open_to_pages(routers.clients, &process.settings, Arc::clone(&process.clock));
-        let (serving, ended) = (self.clients.serve(process, clients)?, process.failed.clone().drop_guard());
+        let turn = self.turn.and_then(|ports| ports.serve(process));
+        let (serving, ended) =
+            (self.clients.serve(process, clients, turn)?, process.failed.clone().drop_guard());
         process.tasks.spawn(
             async move {
                 serving.await;
@@ -146,7 +154,7 @@ impl PlainPort {
         stop: CancellationToken,
     ) -> Result<impl Future<Output = ()> + use<>, StartError> {
         let limit = ConnectionLimit::for_short_requests(proxies, listen::CLIENT_TIMEOUTS.head);
-        self.0.serve_within(limit, router, stop)
+        self.0.serve_within(limit, router, None, stop)
     }
 }
 
@@ -181,15 +189,17 @@ impl WebPort {
         self,
         process: &Process,
         router: Router,
+        turn: Option<TurnServer>,
     ) -> Result<impl Future<Output = ()> + use<>, StartError> {
         let limit = ConnectionLimit::new(&process.settings.http, listen::CLIENT_TIMEOUTS.head);
-        self.serve_within(limit, router, process.stop.clone())
+        self.serve_within(limit, router, turn, process.stop.clone())
     }
 
     fn serve_within(
         self,
         limit: ConnectionLimit,
         router: Router,
+        turn: Option<TurnServer>,
         stop: CancellationToken,
     ) -> Result<impl Future<Output = ()> + use<>, StartError> {
         let Self { what, key, listener, address, tls } = self;
@@ -199,9 +209,10 @@ impl WebPort {
         let server = listen::with_timeouts(server.handle(handle.clone()), listen::CLIENT_TIMEOUTS);
         let service = router.into_make_service_with_connect_info::<SocketAddr>();
         let mut serving = Box::pin(match tls {
-            Some(certificates) => Either::Left(
-                server.acceptor(RustlsAcceptor::new(certificates.served()).acceptor(limit)).serve(service),
-            ),
+            Some(certificates) => {
+                let tls = RustlsAcceptor::new(certificates.served()).acceptor(limit);
+                Either::Left(server.acceptor(SharedTls { tls, turn }).serve(service))
+            }
             None => Either::Right(server.acceptor(limit).serve(service)),
         });
         Ok(async move {

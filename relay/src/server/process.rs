@@ -7,6 +7,8 @@ use posthouse_relay_config::Settings;
 use posthouse_relay_operator::api::ConfigSlot;
 use posthouse_relay_services::app::MetricsAccess;
 use posthouse_relay_services::metrics;
+use posthouse_relay_turn::SharedSwitch;
+use posthouse_relay_turn::switch::Limits;
 use tokio_util::sync::CancellationToken;
 use tokio_util::task::TaskTracker;
 
@@ -18,6 +20,8 @@ pub(super) struct Process {
     pub(super) metrics: MetricsAccess,
     pub(super) config: ConfigSlot,
     pub(super) policy: BasePolicy,
+    /// The state of the built-in TURN server. It stays empty if the relay does not run that server.
+    pub(super) switch: SharedSwitch,
     /// Cancelled at shutdown.
     pub(super) stop: CancellationToken,
     /// Cancelled if the process cannot continue.
@@ -33,7 +37,9 @@ impl Process {
             is_open_here: settings.is_for_this_machine(),
             proxies: Arc::new(settings.http.trusted_proxies.clone()),
         };
+        let limits = Limits::with_mbit(settings.calls.mbit_per_account, settings.calls.total_mbit);
         Arc::new(Self {
+            switch: SharedSwitch::new(limits, Arc::clone(&clock)),
             policy: BasePolicy::new(settings.peers.policy.clone()),
             settings,
             clock,

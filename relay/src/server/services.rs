@@ -10,7 +10,7 @@ use posthouse_relay_config::identity::keys::{KEYS_FILE, Keys, KeysError, Orderin
 use posthouse_relay_config::identity::manifest;
 use posthouse_relay_config::identity::manifest::Announcement;
 use posthouse_relay_config::identity::manifest_chain::ManifestChain;
-use posthouse_relay_config::{Registration, Settings, full};
+use posthouse_relay_config::{CallServer, Registration, Settings, full};
 use posthouse_relay_operator::api::{Administration, ControlState};
 use posthouse_relay_operator::key_rotation::Keyring;
 use posthouse_relay_operator::peers::rules::PeerRules;
@@ -22,6 +22,7 @@ use posthouse_relay_services::app::{App, RequestIntake};
 use posthouse_relay_services::blobs::Blobs;
 use posthouse_relay_services::blobs::storage::ChunkStorage;
 use posthouse_relay_services::budget::rate_limit::SharedRateLimiter;
+use posthouse_relay_services::calls::{Calls, TicketIssuer};
 use posthouse_relay_services::federation::canaries::Canaries;
 use posthouse_relay_services::federation::digests::DigestExchange;
 use posthouse_relay_services::federation::host::RelayHost;
@@ -99,7 +100,8 @@ impl Services {
             .with_partners(&settings.directory.partners);
         let nodes = if settings.cluster.is_some() { MAX_NODES } else { 1 };
         let sessions =
-            Sessions::new(settings.http.max_connections.saturating_mul(nodes), stop.clone(), tasks.clone());
+            Sessions::new(settings.http.max_connections.saturating_mul(nodes), stop.clone(), tasks.clone())
+                .with_switch(process.switch.clone());
         let quotas = Quotas { outbox: settings.outbox, ..Quotas::default() };
         let called = Arc::new(OnceLock::new());
         let callbacks = store_callbacks(&sessions, &network, Arc::clone(&called));
@@ -142,10 +144,8 @@ impl Services {
             domain: settings.domain.clone(),
             addresses: listen::announced_addresses(settings, &peers),
             circuits: settings.circuits.through.clone(),
-            client_url: settings
-                .public_url
-                .clone()
-                .unwrap_or_else(|| listen::client_url(settings, &ready.http)),
+            client_url: listen::client_url(settings, &ready.http),
+            turn: ready.turn.clone(),
         };
         let own = manifest::current(&settings.data, &keys, &announcement, clock())?;
         key_files::save(&self.store).await?;
@@ -196,7 +196,7 @@ impl Services {
         let mailbag_keys = mailbags.keys();
         mailbags.spawn(&self.network, bags_host, &self.tasks, &self.stop);
         tasks::exchange_digests(&self.tasks, &self.stop, &digests, settings.peers.gossip_interval());
-        let app = self.app(accounts, rooms, blobs, wakes);
+        let app = self.app(accounts, rooms, blobs, wakes, self.calls(&ready));
         let peers = listen::with_peer_id(&peers, &keys.node.public());
         let client_url = announcement.client_url.clone();
         let ready = Ready { peers, ..ready };
@@ -331,7 +331,16 @@ impl Services {
         Ok(wakes)
     }
 
-    fn app(&self, accounts: Accounts, rooms: RoomService, blobs: Blobs, wakes: Wakes) -> App {
+    fn calls(&self, ready: &Ready) -> Calls {
+        let Process { settings, switch, clock, .. } = &*self.process;
+        let issuer = (!ready.turn.is_empty()).then(|| match &settings.calls.server {
+            CallServer::External(secret) => TicketIssuer::External(secret.clone()),
+            _ => TicketIssuer::BuiltIn(switch.clone()),
+        });
+        Calls::new(issuer, Arc::clone(clock))
+    }
+
+    fn app(&self, accounts: Accounts, rooms: RoomService, blobs: Blobs, wakes: Wakes, calls: Calls) -> App {
         let Settings { directory, rates, .. } = &self.process.settings;
         App {
             accounts,
@@ -339,6 +348,7 @@ impl Services {
             rooms,
             blobs,
             wakes,
+            calls,
             sockets: Arc::new(SessionContext {
                 domain: self.process.settings.domain.clone(),
                 store: self.store.clone(),

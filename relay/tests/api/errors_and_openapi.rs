@@ -83,6 +83,7 @@ async fn the_document_lists_every_route() {
         "post /v1/batches/{domain}/claims",
         "post /v1/batches/{domain}/look-ups",
         "post /v1/blobs",
+        "post /v1/calls/ticket",
         "post /v1/cards",
         "post /v1/challenges",
         "post /v1/claims",

@@ -66,6 +66,13 @@ pub(crate) const CRATES: &[Crate] = &[
         never: &["openmls", "libp2p", "libp2p-stream", "axum", "sqlx"],
     },
     Crate {
+        folder: "relay/turn",
+        name: "posthouse-relay-turn",
+        siblings: &["posthouse-spec", "posthouse-federation"],
+        only: None,
+        never: &["openmls", "libp2p", "libp2p-stream", "axum", "sqlx", "reqwest"],
+    },
+    Crate {
         folder: "relay/services",
         name: "posthouse-relay-services",
         siblings: &[
@@ -75,6 +82,7 @@ pub(crate) const CRATES: &[Crate] = &[
             "posthouse-relay-rules",
             "posthouse-relay-store",
             "posthouse-relay-config",
+            "posthouse-relay-turn",
         ],
         only: None,
         never: &["openmls", "libp2p", "libp2p-stream", "sqlx"],
@@ -89,6 +97,7 @@ pub(crate) const CRATES: &[Crate] = &[
             "posthouse-relay-rules",
             "posthouse-relay-store",
             "posthouse-relay-config",
+            "posthouse-relay-turn",
             "posthouse-relay-services",
         ],
         only: None,
@@ -104,6 +113,7 @@ pub(crate) const CRATES: &[Crate] = &[
             "posthouse-relay-rules",
             "posthouse-relay-store",
             "posthouse-relay-config",
+            "posthouse-relay-turn",
             "posthouse-relay-services",
             "posthouse-relay-operator",
         ],
@@ -373,6 +383,12 @@ pub(crate) const MODULES: &[Module] = &[
         why: "these are pure rules over their arguments",
     },
     Module {
+        folder: "relay/turn",
+        modules: &["client", "packet", "switch", "ticket"],
+        never: &["tokio", "tokio_util", "socket2", "quinn_udp", "std::time", "rand::rng", "rand::random"],
+        why: "the switch is sans-IO, and takes time and a seed as arguments",
+    },
+    Module {
         folder: "relay/config",
         modules: &["identity::keys"],
         never: &["tokio", "std::time", "posthouse_relay_store::Store"],
@@ -390,6 +406,7 @@ pub(crate) const MODULES: &[Module] = &[
             "accounts",
             "acme",
             "blobs",
+            "calls",
             "cluster",
             "federation",
             "gateway",

@@ -36,6 +36,8 @@ pub struct Announcement {
     pub mailbags: Option<MailbagOffer>,
     /// The base URL for clients.
     pub client_url: String,
+    /// The URLs of its TURN server.
+    pub turn: Vec<String>,
 }
 
 impl Announcement {
@@ -48,6 +50,7 @@ impl Announcement {
             circuits: manifest.circuits.iter().flat_map(|through| through.iter()).cloned().collect(),
             mailbags: manifest.mailbags.clone(),
             client_url: manifest.client_url.to_string(),
+            turn: manifest.turn.iter().flat_map(|urls| urls.iter()).map(ToString::to_string).collect(),
         }
     }
 }
@@ -234,6 +237,7 @@ fn is_current(manifest: &Manifest, keys: &Keys, announcement: &Announcement, now
         && manifest.circuits.as_ref().map_or(&[][..], |through| &through[..]) == announcement.circuits
         && manifest.mailbags == announcement.mailbags
         && manifest.client_url.as_str() == announcement.client_url
+        && Announcement::of(manifest).turn == announcement.turn
 }
 
 /// Returns the replaced node keys that are still valid.
@@ -259,6 +263,7 @@ fn compose(
     };
     let nodes = std::iter::once(node).chain(retiring_nodes(keys, now)).collect();
     let addresses: Result<Vec<_>, _> = announcement.addresses.iter().map(Text::new).collect();
+    let turn: Vec<_> = announcement.turn.iter().map(Text::new).collect::<Result<_, _>>()?;
     Ok(Manifest {
         domain: announcement.domain.clone(),
         seq: last.map_or(ManifestSeq(1), |last| last.seq.next()),
@@ -274,7 +279,7 @@ fn compose(
         mailbags: announcement.mailbags.clone(),
         circuits: through(&announcement.circuits)?,
         after: None,
-        turn: None,
+        turn: (!turn.is_empty()).then(|| List::new(turn)).transpose()?,
     })
 }
 
@@ -296,6 +301,7 @@ mod tests {
             domain: "a.example".parse().unwrap(),
             addresses: vec![format!("/ip4/127.0.0.1/tcp/{port}")],
             circuits: Vec::new(),
+            turn: Vec::new(),
             mailbags: None,
             client_url: "http://127.0.0.1:6480".into(),
         }

@@ -78,6 +78,7 @@ impl Machine {
             domain: self.settings.domain.clone(),
             addresses: vec![format!("/ip4/127.0.0.1/tcp/{port}")],
             circuits: Vec::new(),
+            turn: Vec::new(),
             mailbags: None,
             client_url: "http://127.0.0.1:6480".into(),
         };

@@ -130,6 +130,7 @@ mod tests {
             addresses: vec!["/ip4/127.0.0.1/tcp/1".into()],
             mailbags: None,
             circuits: Vec::new(),
+            turn: Vec::new(),
             client_url: "http://127.0.0.1:2".into(),
         };
         manifest::current(&settings.data, &keys, &says, NOW).unwrap();

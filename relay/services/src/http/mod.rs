@@ -9,6 +9,7 @@ mod auth;
 mod batches;
 mod blobs;
 mod body;
+mod calls;
 mod cards;
 mod client_address;
 mod deadline;
@@ -102,6 +103,7 @@ fn endpoints() -> OpenApiRouter<App> {
         .routes(routes!(manifests::relay_manifest))
         .routes(routes!(key_packages::claim))
         .routes(routes!(cards::leave))
+        .routes(routes!(calls::ticket))
         .routes(routes!(accounts::block, accounts::unblock))
         .routes(routes!(directory::ask))
         .routes(routes!(directory::set_listing))

@@ -63,6 +63,7 @@ fn specific_refusals(operation: &str) -> &'static [&'static [Refusal]] {
         "report" => &[&[RateLimited, Quota]],
         "setWake" | "setMutes" => &[&[TooLarge, RateLimited]],
         "testWake" => &[&[RateLimited]],
+        "callTicket" => &[&[RateLimited, NotFound]],
         "leaveCard" => &[&[RateLimited, UnknownRelay, UnknownAccount, Quota, Policy]],
         "foundRoom" => &[&[RateLimited, Conflict, InvalidCommit, Policy]],
         "announceBlob" => &[&[RateLimited, Quota, NotFound, Policy]],

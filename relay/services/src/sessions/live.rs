@@ -6,6 +6,7 @@ use std::sync::{Arc, OnceLock};
 use parking_lot::Mutex;
 use posthouse_relay_rules::mailbox::MailboxKey;
 use posthouse_relay_store::maps::HashMap;
+use posthouse_relay_turn::SharedSwitch;
 use posthouse_spec::client::socket::EphemeralPush;
 use posthouse_spec::limits::MAX_DEVICES;
 use posthouse_spec::{AccountId, DeviceId};
@@ -37,6 +38,8 @@ pub(super) struct Inner {
     of_accounts: Arc<Shares<AccountId>>,
     next: AtomicU64,
     watcher: OnceLock<ConnectionCallbacks>,
+    /// The TURN server, whose allocations end with the sessions of the device that opened them.
+    switch: OnceLock<SharedSwitch>,
     pub(super) stop: CancellationToken,
     tasks: TaskTracker,
 }
@@ -149,6 +152,7 @@ impl Sessions {
             of_accounts: Shares::for_each(MAX_OF_ACCOUNT),
             next: AtomicU64::new(0),
             watcher: OnceLock::new(),
+            switch: OnceLock::new(),
             stop,
             tasks,
         }))
@@ -163,6 +167,19 @@ impl Sessions {
     ) {
         let callbacks = || ConnectionCallbacks { connected: Box::new(connected), left: Box::new(left) };
         self.0.watcher.get_or_init(callbacks);
+    }
+
+    /// Makes revocations and suspensions also end the calls that pass through this switch.
+    #[must_use]
+    pub fn with_switch(self, switch: SharedSwitch) -> Self {
+        self.0.switch.get_or_init(|| switch);
+        self
+    }
+
+    fn end_calls(&self, account: &AccountId, device: Option<&DeviceId>) {
+        if let Some(switch) = self.0.switch.get() {
+            switch.revoke(account, device);
+        }
     }
 
     /// The last connection of a device has ended.
@@ -204,6 +221,7 @@ impl Sessions {
     /// Closes the connection of a revoked device. New connections are refused, because the mailbox
     /// is gone.
     pub fn revoke(&self, who: &MailboxKey) {
+        self.end_calls(&who.account, Some(&who.device));
         if let Some(live) = self.0.live.lock().get(who) {
             live.signals.end(CloseReason::Revoked);
         }
@@ -211,6 +229,7 @@ impl Sessions {
 
     /// Closes the connections of all devices of a suspended account.
     pub fn suspend_account(&self, account: &AccountId) {
+        self.end_calls(account, None);
         for (_, live) in self.0.live.lock().iter().filter(|(who, _)| who.account == *account) {
             live.signals.end(CloseReason::Suspended);
         }
@@ -218,6 +237,7 @@ impl Sessions {
 
     /// Closes the connection of a device that the operator has shut out.
     pub fn shut_device(&self, who: &MailboxKey) {
+        self.end_calls(&who.account, Some(&who.device));
         if let Some(live) = self.0.live.lock().get(who) {
             live.signals.end(CloseReason::Suspended);
         }

@@ -1,0 +1,115 @@
+//! The ways out: the UDP sockets, and a queue for each stream. Sending never waits. A packet that does not fit is dropped, as a
+//! router would drop it.
+
+use std::collections::VecDeque;
+use std::io::{self, IoSliceMut};
+use std::net::{IpAddr, SocketAddr};
+
+use foldhash::HashMap;
+use parking_lot::Mutex;
+use posthouse_federation::rate_limit::subnet;
+use quinn_udp::{RecvMeta, UdpSocketState};
+use tokio::io::Interest;
+use tokio::net::UdpSocket;
+use tokio::sync::mpsc;
+
+use crate::metric_names::count_drop;
+use crate::switch::{Transmit, Via};
+
+/// Maximum number of packets that wait for one stream. A key frame fits.
+const MAX_QUEUED: usize = 128;
+/// Maximum number of streams without an allocation. A further one displaces the oldest.
+pub(crate) const MAX_NEWCOMERS: usize = 512;
+/// Maximum number of streams without an allocation from one address. A further one is refused.
+pub(crate) const MAX_NEWCOMERS_OF_ADDRESS: usize = 100;
+
+/// A UDP socket that reports the local address of each packet, and can send from it.
+pub(crate) struct Datagrams {
+    socket: UdpSocket,
+    state: UdpSocketState,
+}
+
+impl Datagrams {
+    pub(crate) fn new(socket: std::net::UdpSocket) -> io::Result<Self> {
+        let state = UdpSocketState::new((&socket).into())?;
+        Ok(Self { socket: UdpSocket::from_std(socket)?, state })
+    }
+
+    /// Waits for packets, and returns the number of buffers that are filled.
+    pub(crate) async fn receive(
+        &self,
+        buffers: &mut [IoSliceMut<'_>],
+        metas: &mut [RecvMeta],
+    ) -> io::Result<usize> {
+        self.socket
+            .async_io(Interest::READABLE, || self.state.recv((&self.socket).into(), buffers, metas))
+            .await
+    }
+
+    fn send(&self, destination: SocketAddr, src_ip: Option<IpAddr>, contents: &[u8]) -> io::Result<()> {
+        let transmit = quinn_udp::Transmit { destination, ecn: None, contents, segment_size: None, src_ip };
+        self.state.try_send((&self.socket).into(), &transmit)
+    }
+}
+
+pub(crate) struct Outlets {
+    pub(crate) sockets: Vec<Datagrams>,
+    streams: Mutex<Streams>,
+}
+
+#[derive(Default)]
+struct Streams {
+    last: u64,
+    /// Removing a queue ends its stream.
+    queues: HashMap<u64, mpsc::Sender<Vec<u8>>>,
+    /// The streams that have had no allocation yet, with their networks, oldest first.
+    newcomers: VecDeque<(u64, IpAddr)>,
+}
+
+impl Outlets {
+    pub(crate) fn new(sockets: Vec<Datagrams>) -> Self {
+        Self { sockets, streams: Mutex::default() }
+    }
+
+    pub(crate) fn send(&self, Transmit { to, bytes }: Transmit) {
+        let is_sent = match to.via {
+            Via::Udp { socket, local } => {
+                self.sockets.get(socket).is_some_and(|socket| socket.send(to.remote, local, &bytes).is_ok())
+            }
+            Via::Stream(id) => {
+                self.streams.lock().queues.get(&id).is_some_and(|queue| queue.try_send(bytes).is_ok())
+            }
+        };
+        if !is_sent {
+            count_drop("not-sent");
+        }
+    }
+
+    /// Registers a new stream, and returns its number and its queue. Returns `None` if its address has too many.
+    pub(crate) fn open(&self, from: IpAddr) -> Option<(u64, mpsc::Receiver<Vec<u8>>)> {
+        let (mut streams, from) = (self.streams.lock(), subnet(from));
+        if streams.newcomers.iter().filter(|(_, other)| *other == from).count() >= MAX_NEWCOMERS_OF_ADDRESS {
+            return None;
+        }
+        if streams.newcomers.len() >= MAX_NEWCOMERS
+            && let Some((oldest, _)) = streams.newcomers.pop_front()
+        {
+            streams.queues.remove(&oldest);
+        }
+        streams.last += 1;
+        let (id, (sender, receiver)) = (streams.last, mpsc::channel(MAX_QUEUED));
+        streams.queues.insert(id, sender);
+        streams.newcomers.push_back((id, from));
+        Some((id, receiver))
+    }
+
+    /// Records that a stream has an allocation, and so counts against an account.
+    pub(crate) fn establish(&self, id: u64) {
+        self.streams.lock().newcomers.retain(|(other, _)| *other != id);
+    }
+
+    pub(crate) fn close(&self, id: u64) {
+        self.establish(id);
+        self.streams.lock().queues.remove(&id);
+    }
+}

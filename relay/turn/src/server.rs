@@ -1,0 +1,215 @@
+//! The tasks that move packets between the sockets and the switch.
+
+use std::io::{self, IoSliceMut};
+use std::net::SocketAddr;
+use std::sync::Arc;
+use std::time::Duration;
+
+use quinn_udp::RecvMeta;
+use socket2::SockRef;
+use tokio::io::{
+    AsyncBufReadExt as _, AsyncRead, AsyncReadExt as _, AsyncWrite, AsyncWriteExt as _, BufReader,
+};
+use tokio::net::{TcpListener, TcpStream};
+use tokio::sync::mpsc;
+use tokio::time::{sleep, timeout};
+use tokio_util::sync::CancellationToken;
+use tokio_util::task::TaskTracker;
+
+use crate::listeners::Listeners;
+use crate::metric_names::count_drop;
+use crate::outlets::{Datagrams, Outlets};
+use crate::packet::{self, HEAD, MAX_PACKET};
+use crate::shared::SharedSwitch;
+use crate::switch::{Route, Via};
+
+/// Interval between two sweeps of the switch.
+const SWEEP: Duration = Duration::from_secs(30);
+/// Maximum time that a stream stays open without an allocation, or without accepting data.
+const STREAM_TIMEOUT: Duration = Duration::from_secs(10);
+/// Pause after an error of a listening socket, such as a lack of file descriptors.
+const RETRY: Duration = Duration::from_millis(100);
+/// Number of buffers that one system call fills.
+const BATCH: usize = 8;
+/// Size of such a buffer, bytes. The system may join many packets of one sender in it.
+const BATCH_BUFFER: usize = 64 * 1024;
+/// Size of the system's buffer for sending on a stream, bytes. Late media is useless, so it is better dropped than queued.
+const STREAM_BUFFER: usize = 128 * 1024;
+/// Size of the buffer for reading from a stream, and the size from which no more packets are added to a write, bytes.
+const STREAM_CHUNK: usize = 4 * 1024;
+
+/// A running TURN server. Clones share it. The UDP ports close when its tasks have ended and the last clone is dropped.
+#[derive(Clone)]
+pub struct TurnServer {
+    switch: SharedSwitch,
+    outlets: Arc<Outlets>,
+    tasks: TaskTracker,
+    stop: CancellationToken,
+}
+
+impl TurnServer {
+    /// Serves the listeners until `stop` is cancelled.
+    ///
+    /// # Errors
+    /// The system refuses an option of a socket.
+    pub fn start(
+        switch: SharedSwitch,
+        listeners: Listeners,
+        tasks: &TaskTracker,
+        stop: &CancellationToken,
+    ) -> io::Result<Self> {
+        let sockets = listeners.udp.into_iter().map(Datagrams::new).collect::<io::Result<_>>()?;
+        let listeners: Vec<_> =
+            listeners.tcp.into_iter().map(TcpListener::from_std).collect::<io::Result<_>>()?;
+        let outlets = Arc::new(Outlets::new(sockets));
+        let server = Self { switch, outlets, tasks: tasks.clone(), stop: stop.clone() };
+        for socket in 0..server.outlets.sockets.len() {
+            server.spawn(server.clone().serve_udp(socket));
+        }
+        for listener in listeners {
+            server.spawn(server.clone().accept(listener));
+        }
+        let switch = server.switch.clone();
+        server.spawn(async move {
+            loop {
+                sleep(SWEEP).await;
+                switch.sweep();
+            }
+        });
+        Ok(server)
+    }
+
+    /// Checks whether a stream that begins with this byte is TURN. No HTTP request begins with it.
+    #[must_use]
+    pub fn is_first_byte(byte: u8) -> bool {
+        byte == 0
+    }
+
+    /// Sets the options of a connection that carries TURN.
+    ///
+    /// # Errors
+    /// The system refuses an option.
+    pub fn configure(stream: &TcpStream) -> io::Result<()> {
+        stream.set_nodelay(true)?;
+        SockRef::from(stream).set_send_buffer_size(STREAM_BUFFER)
+    }
+
+    /// Starts to serve a client on a TCP or TLS connection.
+    pub fn serve_stream(&self, stream: impl AsyncRead + AsyncWrite + Send + 'static, remote: SocketAddr) {
+        let Some((id, queue)) = self.outlets.open(remote.ip()) else {
+            count_drop("no-ticket");
+            return;
+        };
+        let (server, route) = (self.clone(), Route { remote, via: Via::Stream(id) });
+        self.spawn(async move {
+            let (reader, writer) = tokio::io::split(stream);
+            // Any error just ends the connection.
+            tokio::select! {
+                _ = server.read_stream(reader, id, route) => {}
+                _ = write_stream(writer, queue) => {}
+                () = server.until_unallocated(route) => {}
+            }
+            server.switch.disconnect(&route);
+            server.outlets.close(id);
+        });
+    }
+
+    fn spawn(&self, task: impl Future<Output = ()> + Send + 'static) {
+        self.tasks.spawn(self.stop.clone().run_until_cancelled_owned(task));
+    }
+
+    fn handle(&self, from: Route, packet: &[u8]) {
+        if let Some(transmit) = self.switch.receive(from, packet) {
+            self.outlets.send(transmit);
+        }
+    }
+
+    async fn serve_udp(self, socket: usize) {
+        let mut memory = vec![0; BATCH * BATCH_BUFFER];
+        let mut buffers: Vec<_> = memory.chunks_mut(BATCH_BUFFER).map(IoSliceMut::new).collect();
+        let mut metas = [RecvMeta::default(); BATCH];
+        loop {
+            let filled = match self.outlets.sockets[socket].receive(&mut buffers, &mut metas).await {
+                Ok(filled) => filled,
+                Err(error) => {
+                    tracing::debug!(%error, "cannot receive on the UDP port for calls");
+                    sleep(RETRY).await;
+                    continue;
+                }
+            };
+            for (meta, buffer) in metas.iter().zip(&buffers).take(filled) {
+                let from = Route { remote: meta.addr, via: Via::Udp { socket, local: meta.dst_ip } };
+                for packet in buffer[..meta.len].chunks(meta.stride.max(1)) {
+                    self.handle(from, packet);
+                }
+            }
+            // More packets wait. The streams must write what they have got, or their queues would overflow.
+            if filled == BATCH {
+                tokio::task::yield_now().await;
+            }
+        }
+    }
+
+    async fn accept(self, listener: TcpListener) {
+        loop {
+            match listener.accept().await {
+                Ok((stream, remote)) if Self::configure(&stream).is_ok() => self.serve_stream(stream, remote),
+                Ok(_) => {}
+                Err(error) => {
+                    tracing::debug!(%error, "cannot accept a connection on the port for calls");
+                    sleep(RETRY).await;
+                }
+            }
+        }
+    }
+
+    async fn read_stream(&self, reader: impl AsyncRead + Unpin, id: u64, route: Route) -> io::Result<()> {
+        let mut reader = BufReader::with_capacity(STREAM_CHUNK, reader);
+        let (mut buffer, mut is_established) = (vec![0; MAX_PACKET], false);
+        while !reader.fill_buf().await?.is_empty() {
+            let mut head = [0; HEAD];
+            reader.read_exact(&mut head).await?;
+            let length = packet::length(head);
+            let Some(padded) = buffer.get_mut(..length.next_multiple_of(4)) else {
+                count_drop("too-large");
+                break;
+            };
+            padded[..HEAD].copy_from_slice(&head);
+            reader.read_exact(&mut padded[HEAD..]).await?;
+            self.handle(route, &padded[..length]);
+            if !is_established && self.switch.has_allocation(&route) {
+                self.outlets.establish(id);
+                is_established = true;
+            }
+        }
+        Ok(())
+    }
+
+    async fn until_unallocated(&self, route: Route) {
+        loop {
+            sleep(STREAM_TIMEOUT).await;
+            if !self.switch.has_allocation(&route) {
+                return;
+            }
+        }
+    }
+}
+
+async fn write_stream(
+    mut writer: impl AsyncWrite + Unpin,
+    mut queue: mpsc::Receiver<Vec<u8>>,
+) -> io::Result<()> {
+    while let Some(mut bytes) = queue.recv().await {
+        while bytes.len() < STREAM_CHUNK
+            && let Ok(next) = queue.try_recv()
+        {
+            bytes.extend_from_slice(&next);
+        }
+        let write = async {
+            writer.write_all(&bytes).await?;
+            writer.flush().await
+        };
+        timeout(STREAM_TIMEOUT, write).await??;
+    }
+    Ok(())
+}

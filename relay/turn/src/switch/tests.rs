@@ -1,0 +1,1 @@
+//! Tests of the switch, with a virtual clock.
