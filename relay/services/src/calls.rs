@@ -9,7 +9,7 @@ use posthouse_relay_rules::mailbox::MailboxKey;
 use posthouse_relay_turn::{SharedSwitch, ticket};
 use posthouse_spec::AccountId;
 use posthouse_spec::client::Refusal;
-use posthouse_spec::turn::Ticket;
+use posthouse_spec::turn::TurnTicket;
 
 use crate::budget::rate_limit::SharedRateLimiter;
 use crate::error::{ApiError, ApiResult};
@@ -46,7 +46,7 @@ impl Calls {
     ///
     /// # Errors
     /// The relay has no TURN server, or the account has asked too often.
-    pub fn ticket(&self, who: MailboxKey) -> ApiResult<Ticket> {
+    pub fn ticket(&self, who: MailboxKey) -> ApiResult<TurnTicket> {
         let none = || ApiError::new(Refusal::NotFound, "this relay has no TURN server for calls");
         let (issuer, now) = (self.issuer.as_ref().ok_or_else(none)?, (self.clock)());
         self.rate

@@ -2,7 +2,7 @@
 
 use std::net::SocketAddr;
 
-use posthouse_spec::turn::Ticket;
+use posthouse_spec::turn::TurnTicket;
 use turn_types::attribute::{
     ChannelNumber, Data, Lifetime, RequestedTransport, XorPeerAddress, XorRelayedAddress,
 };
@@ -53,7 +53,7 @@ pub enum Event {
 /// The state of a client.
 #[derive(Debug, Clone, Default)]
 pub struct Client {
-    ticket: Option<Ticket>,
+    ticket: Option<TurnTicket>,
     /// What the server's last challenge has provided.
     session: Option<(Username, Realm, Nonce, IntegrityKey)>,
     transactions: u128,
@@ -62,7 +62,7 @@ pub struct Client {
 impl Client {
     /// Creates a client with a ticket. A default client has none.
     #[must_use]
-    pub fn new(ticket: &Ticket) -> Self {
+    pub fn new(ticket: &TurnTicket) -> Self {
         Self { ticket: Some(ticket.clone()), ..Self::default() }
     }
 
@@ -123,7 +123,7 @@ impl Client {
                 Some(relayed.map_or(Event::Done, |relayed| Event::Allocated(relayed.addr(id))))
             }
             (MessageClass::Error, _) => {
-                if let (Some(Ticket { name, password }), Ok(realm), Ok(nonce)) =
+                if let (Some(TurnTicket { name, password }), Ok(realm), Ok(nonce)) =
                     (&self.ticket, message.attribute::<Realm>(), message.attribute::<Nonce>())
                 {
                     let key = packet::key(name.as_str(), password.as_str(), realm.realm());

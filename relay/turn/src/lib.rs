@@ -1,7 +1,7 @@
 //! The TURN server of the relay (RFC 8656), which forwards the media of calls.
 //!
 //! The server is *closed*: both ends of a call connect to it, and it forwards in memory, only between holders of the same
-//! [ticket](posthouse_spec::turn::Ticket). A relayed address is just a label, [`LABEL`] with a random port. So the server needs
+//! [ticket](posthouse_spec::turn::TurnTicket). A relayed address is just a label, [`LABEL`] with a random port. So the server needs
 //! one port, need not know its public address, and cannot be used to reach any other host.
 //!
 //! - [`switch`] is the protocol. It is sans-IO, and takes time and a seed as arguments.

@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use parking_lot::Mutex;
 use posthouse_federation::Clock;
-use posthouse_spec::turn::Ticket;
+use posthouse_spec::turn::TurnTicket;
 use posthouse_spec::{AccountId, DeviceId, Malformed, Millis};
 
 use crate::metric_names::count_drop;
@@ -29,7 +29,7 @@ impl SharedSwitch {
     ///
     /// # Errors
     /// As for [`Switch::issue`].
-    pub fn issue(&self, account: AccountId, device: DeviceId) -> Result<Ticket, Malformed> {
+    pub fn issue(&self, account: AccountId, device: DeviceId) -> Result<TurnTicket, Malformed> {
         self.switch.lock().issue(account, device, (self.clock)())
     }
 

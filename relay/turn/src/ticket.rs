@@ -4,7 +4,7 @@ use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use hmac::{Hmac, KeyInit as _, Mac as _};
 use posthouse_spec::cbor::Text;
-use posthouse_spec::turn::Ticket;
+use posthouse_spec::turn::TurnTicket;
 use posthouse_spec::{Malformed, Millis};
 use sha1::Sha1;
 
@@ -15,12 +15,12 @@ pub const LIFETIME_MS: u64 = 10 * 60 * 1000;
 ///
 /// # Errors
 /// None in practice: HMAC takes keys of any length, and both texts are shorter than their limit.
-pub fn sign(secret: &[u8], random: [u8; 12], now: Millis) -> Result<Ticket, Malformed> {
+pub fn sign(secret: &[u8], random: [u8; 12], now: Millis) -> Result<TurnTicket, Malformed> {
     let name = format!("{}:{}", now.after(LIFETIME_MS).0 / 1000, hex::encode(random));
     let mac =
         Hmac::<Sha1>::new_from_slice(secret).map_err(|_| Malformed::BadValue("expected an HMAC key"))?;
     let password = STANDARD.encode(mac.chain_update(&name).finalize().into_bytes());
-    Ok(Ticket { name: Text::new(name)?, password: Text::new(password)? })
+    Ok(TurnTicket { name: Text::new(name)?, password: Text::new(password)? })
 }
 
 #[cfg(test)]

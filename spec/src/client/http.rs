@@ -287,6 +287,13 @@ body! {
         /// Each hop, up to the one that fails.
         hops: Vec<WakeHop>,
     }
+    /// `POST /v1/calls/ticket`: a credential for the relay's TURN server.
+    TicketResponse {
+        /// The TURN username.
+        name: String,
+        /// The TURN password.
+        password: String,
+    }
     /// A hop on the way of a wake-up.
     WakeHop {
         /// `relay`, `gateway` or `push-service`.

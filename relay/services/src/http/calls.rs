@@ -1,10 +1,9 @@
 //! Tickets for the TURN server: `/v1/calls/ticket`.
 
+use axum::Json;
 use axum::extract::State;
-use axum::http::header::{CACHE_CONTROL, CONTENT_TYPE};
 use axum::http::request::Parts;
-use axum::response::{IntoResponse as _, Response};
-use posthouse_spec::Cbor as _;
+use posthouse_spec::client::http::TicketResponse;
 
 use super::auth::{Caller, bearer};
 use crate::app::App;
@@ -15,15 +14,15 @@ use crate::error::ApiResult;
 /// It opens allocations for 10 minutes. Everyone who uses it counts against the limits of this account.
 #[utoipa::path(
     post, path = "/v1/calls/ticket", operation_id = "callTicket", security(("session" = [])),
-    responses((status = 200, description = "A `ticket` in CBOR.", content_type = "application/cbor"))
+    responses((status = 200, description = "The ticket.", body = TicketResponse))
 )]
 pub(super) async fn ticket(
     State(App { accounts, calls, .. }): State<App>,
     caller: Caller,
     parts: Parts,
-) -> ApiResult<Response> {
+) -> ApiResult<Json<TicketResponse>> {
     let ticket = calls.ticket(*caller)?;
     // A revocation ends only the tickets that exist. If one has happened since the first check, this ticket is withheld.
     accounts.session(bearer(&parts).unwrap_or_default()).await?;
-    Ok(([(CONTENT_TYPE, "application/cbor"), (CACHE_CONTROL, "no-store")], ticket.to_cbor()).into_response())
+    Ok(Json(TicketResponse { name: ticket.name.as_str().into(), password: ticket.password.as_str().into() }))
 }

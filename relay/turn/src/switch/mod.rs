@@ -13,7 +13,7 @@ use std::sync::Arc;
 
 use metrics::Counter;
 use posthouse_federation::rate_limit::{Rate, RateLimiter, subnet};
-use posthouse_spec::turn::Ticket;
+use posthouse_spec::turn::TurnTicket;
 use posthouse_spec::{AccountId, DeviceId, Malformed, Millis};
 use rand::rngs::StdRng;
 use rand::{RngExt as _, SeedableRng as _};
@@ -84,7 +84,12 @@ impl Switch {
     ///
     /// # Errors
     /// As for [`ticket::sign`].
-    pub fn issue(&mut self, account: AccountId, device: DeviceId, now: Millis) -> Result<Ticket, Malformed> {
+    pub fn issue(
+        &mut self,
+        account: AccountId,
+        device: DeviceId,
+        now: Millis,
+    ) -> Result<TurnTicket, Malformed> {
         let ticket = ticket::sign(&self.secret, self.rng.random(), now)?;
         let name = ticket.name.as_str().to_owned();
         let key = packet::key(&name, ticket.password.as_str(), REALM);
