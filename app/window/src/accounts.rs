@@ -69,7 +69,7 @@ impl Accounts {
         accounts
     }
 
-    /// Tries to open the vaults of all profiles but `first`. Then closes all whenever nobody has looked at a window for the time
+    /// Tries to open the vaults of all profiles but `first`. Then closes all whenever nobody has used a window for the time
     /// in the settings.
     pub async fn keep(self, first: String) {
         join_all(self.all().iter().filter(|app| app.name != first).map(|app| self.try_unlock(app))).await;
@@ -77,7 +77,7 @@ impl Accounts {
         loop {
             sleep(LOCK_INTERVAL).await;
             let (minutes, all) = (self.window.settings.values().lock_after, self.all());
-            if self.window.has_focus() || !all.iter().any(|app| app.account().is_open()) {
+            if self.window.is_in_use() || !all.iter().any(|app| app.account().is_open()) {
                 used = Instant::now();
             } else if minutes > 0 && used.elapsed() >= Duration::from_secs(minutes * 60) {
                 self.lock().await;

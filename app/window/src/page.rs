@@ -1,6 +1,6 @@
 //! The connection of a page: JSON-RPC, one message at a time.
 
-use std::sync::atomic::{AtomicBool, Ordering};
+use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
 use std::time::Duration;
 
 use futures::StreamExt as _;
@@ -44,30 +44,40 @@ pub(crate) struct FocusParams {
     /// The `key` of the open chat. After a reload, the page receives it back as `show`.
     #[serde(default)]
     chat: Option<String>,
+    /// Whether this window is in a call. The app does not lock itself during a call.
+    #[serde(default)]
+    in_call: bool,
 }
 
-/// Tells whether a person looks at the page, until it is dropped.
+/// Tells whether a person looks at the page, and whether it is in a call, until it is dropped.
 struct Focus<'a> {
     app: &'a App,
     has: &'a AtomicBool,
+    in_call: AtomicBool,
 }
 
 impl Focus<'_> {
-    fn set(&self, has: bool) {
-        let had = self.has.swap(has, Ordering::Relaxed);
-        for focused in [&self.app.window.focused, &self.app.focused] {
-            match (had, has) {
-                (false, true) => focused.fetch_add(1, Ordering::Relaxed),
-                (true, false) => focused.fetch_sub(1, Ordering::Relaxed),
-                _ => 0,
-            };
-        }
+    fn set(&self, params: &FocusParams) {
+        set_counted(self.has, params.focused, &[&self.app.window.focused, &self.app.focused]);
+        set_counted(&self.in_call, params.in_call, &[&self.app.window.in_call]);
+    }
+}
+
+/// Sets a flag of one page, and updates the counts of the pages that have it set.
+fn set_counted(flag: &AtomicBool, value: bool, counts: &[&AtomicUsize]) {
+    let before = flag.swap(value, Ordering::Relaxed);
+    for count in counts {
+        match (before, value) {
+            (false, true) => count.fetch_add(1, Ordering::Relaxed),
+            (true, false) => count.fetch_sub(1, Ordering::Relaxed),
+            _ => 0,
+        };
     }
 }
 
 impl Drop for Focus<'_> {
     fn drop(&mut self) {
-        self.set(false);
+        self.set(&FocusParams::default());
         // The page may have changed what other pages show of its account.
         self.app.summary_outdated.notify_one();
     }
@@ -127,7 +137,7 @@ async fn read(
     out: &mpsc::Sender<String>,
     has_focus: &AtomicBool,
 ) {
-    let focus = Focus { app, has: has_focus };
+    let focus = Focus { app, has: has_focus, in_call: AtomicBool::new(false) };
     while let Some(text) = page.next().await {
         let call: Option<Call> = serde_json::from_str(&text).ok();
         let Some(call) = call.filter(|call| call.method.starts_with(requests::PREFIX)) else {
@@ -136,11 +146,11 @@ async fn read(
             continue;
         };
         if call.method == FOCUS {
-            let FocusParams { focused, chat } = FocusParams::deserialize(&call.params).unwrap_or_default();
-            focus.set(focused);
+            let params = FocusParams::deserialize(&call.params).unwrap_or_default();
+            focus.set(&params);
             // The window that is reloaded next is the one with the focus.
-            if focused {
-                *app.shown_chat.lock() = chat;
+            if params.focused {
+                *app.shown_chat.lock() = params.chat;
             }
             continue;
         }

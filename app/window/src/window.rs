@@ -145,6 +145,8 @@ pub struct Window {
     pub(crate) banners: broadcast::Sender<WindowEvent>,
     /// Number of pages that a person looks at.
     pub(crate) focused: AtomicUsize,
+    /// Number of pages that are in a call.
+    pub(crate) in_call: AtomicUsize,
     /// Reports that an account was added or removed, or that its summary has changed.
     pub accounts_changed: watch::Sender<()>,
     /// Reports a change of the settings.
@@ -163,6 +165,7 @@ impl Window {
             events: broadcast::Sender::new(PENDING_EVENTS),
             banners: broadcast::Sender::new(PENDING_EVENTS),
             focused: AtomicUsize::new(0),
+            in_call: AtomicUsize::new(0),
             accounts_changed: watch::Sender::new(()),
             settings_changed: Notify::new(),
             has_several_accounts: AtomicBool::new(false),
@@ -175,6 +178,11 @@ impl Window {
     /// Returns whether a person looks at a page.
     pub(crate) fn has_focus(&self) -> bool {
         self.focused.load(Ordering::Relaxed) > 0
+    }
+
+    /// Returns whether a person looks at a page, or talks through one.
+    pub(crate) fn is_in_use(&self) -> bool {
+        self.has_focus() || self.in_call.load(Ordering::Relaxed) > 0
     }
 
     /// Asks all pages to close themselves.
