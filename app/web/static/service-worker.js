@@ -42,7 +42,7 @@ const HEADERS = {
   'referrer-policy': 'no-referrer',
   'cross-origin-opener-policy': 'same-origin',
   'cross-origin-resource-policy': 'same-origin',
-  'permissions-policy': 'camera=(self), geolocation=(), microphone=(self), usb=(), display-capture=()',
+  'permissions-policy': 'camera=(self), geolocation=(), microphone=(self), usb=(), display-capture=(self)',
 };
 
 /** @param {string} path */
