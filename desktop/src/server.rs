@@ -28,7 +28,10 @@ const HEADERS: &[(&str, &str)] = &[
     ("referrer-policy", "no-referrer"),
     ("cross-origin-opener-policy", "same-origin"),
     ("cross-origin-resource-policy", "same-origin"),
-    ("permissions-policy", "camera=(self), geolocation=(), microphone=(self), usb=(), display-capture=(self)"),
+    (
+        "permissions-policy",
+        "camera=(self), geolocation=(), microphone=(self), usb=(), display-capture=(self)",
+    ),
 ];
 
 /// Serves until the program ends.
