@@ -8,6 +8,7 @@ use crate::record;
 pub const TICKET_PATH: &str = "/v1/calls/ticket";
 
 record! {
+    own_debug;
     /// A short-lived TURN credential. The server forwards packets only between holders of the same
     /// ticket.
     pub struct TurnTicket {
@@ -15,5 +16,22 @@ record! {
         1 => name: Text<MAX_TICKET_TEXT>,
         /// The TURN password.
         2 => password: Text<MAX_TICKET_TEXT>,
+    }
+}
+
+impl std::fmt::Debug for TurnTicket {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        f.debug_struct("TurnTicket").field("name", &self.name).finish_non_exhaustive()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_ticket_is_logged_without_its_password() {
+        let ticket = TurnTicket { name: Text::new("1:a").unwrap(), password: Text::new("secret").unwrap() };
+        assert_eq!(format!("{ticket:?}"), r#"TurnTicket { name: Text("1:a"), .. }"#);
     }
 }

@@ -4,13 +4,15 @@
 /// Defines a record: a struct that is encoded as a map with the given integer keys. The critical
 /// keys come first, in ascending order, then the extensions in descending order from -1. An
 /// extension is always optional, because older versions do not write it.
+///
+/// A record with a secret begins with `own_debug;`, and implements `Debug` itself.
 #[macro_export]
 macro_rules! record {
-    ($(#[$meta:meta])* $vis:vis struct $name:ident {
+    (own_debug; $(#[$meta:meta])* $vis:vis struct $name:ident {
         $($(#[$fmeta:meta])* $key:literal => $field:ident : $ty:ty),+ $(,)?
     }) => {
         $(#[$meta])*
-        #[derive(Debug, Clone, PartialEq, Eq)]
+        #[derive(Clone, PartialEq, Eq)]
         $vis struct $name { $($(#[$fmeta])* pub $field: $ty),+ }
 
         impl $crate::cbor::Cbor for $name {
@@ -51,6 +53,9 @@ macro_rules! record {
                 })
             }
         }
+    };
+    ($(#[$meta:meta])* $vis:vis struct $name:ident { $($fields:tt)+ }) => {
+        $crate::record! { own_debug; $(#[$meta])* #[derive(Debug)] $vis struct $name { $($fields)+ } }
     };
 }
 
