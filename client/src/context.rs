@@ -1,5 +1,6 @@
 //! Shared state of an open client: the vault, the relay, and the identity of this device.
 
+pub(crate) mod calls;
 pub(crate) mod transfers;
 pub(crate) mod typing;
 
@@ -11,6 +12,7 @@ use std::sync::{Arc, OnceLock};
 use posthouse_spec::{AccountId, Millis, RoomId};
 use tokio::sync::{Mutex, Notify, watch};
 
+use self::calls::SharedCalls;
 use self::transfers::Transfers;
 use self::typing::Typing;
 use crate::connection::link_channel::{Offer, PendingDevice};
@@ -35,6 +37,8 @@ pub(crate) struct Context {
     pub(crate) signals: Signals,
     /// Typing notifications that wait to be sent.
     pub(crate) typing: Typing,
+    /// The running calls.
+    pub(crate) calls: Arc<SharedCalls>,
     /// Progress of uploads and downloads.
     pub(crate) transfers: Arc<Transfers>,
     /// Number of items that remain of those that waited at the relay.
@@ -90,6 +94,7 @@ impl Context {
             owner,
             signals: Signals::default(),
             typing: Typing::default(),
+            calls: Arc::default(),
             transfers: Arc::default(),
             backlog: watch::Sender::default(),
             import_progress: watch::Sender::default(),
@@ -110,6 +115,7 @@ impl Context {
     pub(crate) fn replace(&self, relay: Relay, owner: Owner) {
         self.next.get_or_init(|| {
             Box::new(Self {
+                calls: Arc::clone(&self.calls),
                 transfers: Arc::clone(&self.transfers),
                 backlog: self.backlog.clone(),
                 import_progress: self.import_progress.clone(),

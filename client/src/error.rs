@@ -1,6 +1,7 @@
 //! Errors of the client. Their texts are written for users: what was tried, why it failed, and what
 //! to do.
 
+pub(crate) mod call;
 pub(crate) mod device;
 pub(crate) mod file;
 pub(crate) mod history;

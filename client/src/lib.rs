@@ -43,6 +43,7 @@
 
 mod backup;
 mod blocking;
+mod calls;
 mod client;
 mod clock;
 mod connection;
@@ -75,7 +76,9 @@ pub use client::{
 pub use client::{
     BadPoll, InvitationTerms, Move, NewMessage, QueuedMessage, ReadyDraft, RelayTerms, web_device_name,
 };
+pub use client::{CallOptions, Calls};
 pub use enrol::recovery::OldDevices;
+pub use error::call::CallError;
 pub use error::device::DeviceFault;
 pub use error::file::FileFault;
 pub use error::history::{BadLine, HistoryError};
@@ -94,6 +97,11 @@ pub use model::activity::{Activity, ActivityFilter, ActivityKind};
 pub use model::address::{address, new_address};
 pub use model::address_status::AddressStatus;
 pub use model::broadcast_list::{BroadcastList, ListFault};
+pub use model::call::{
+    Call, CallEnd, CallLineChange, CallLink, CallPeer, CallState, CallsState, IceServer, LinkProblem,
+    OwnCall, OwnCallState,
+};
+pub use model::call_record::CallOutcome;
 pub use model::capacity::{RoomCapacity, suite_for};
 pub use model::chat::{ChangedChats, ChatRoom, UnsentInChat};
 pub use model::device::{AddedDevices, Device, RevokedDevice};

@@ -1,8 +1,8 @@
 //! The error of a command: a stable code for scripts, and a message for people.
 
 use posthouse_client::{
-    Category, ClientError, DeviceFault, FileFault, HistoryError, LinkFault, ListFault, OfferError, RoomFault,
-    legible_line,
+    CallError, Category, ClientError, DeviceFault, FileFault, HistoryError, LinkFault, ListFault, OfferError,
+    RoomFault, legible_line,
 };
 use posthouse_spec::client::Refusal;
 use serde::{Deserialize, Serialize};
@@ -137,6 +137,19 @@ impl From<ClientError> for Failure {
             },
         };
         Self { code: error.code().to_owned(), message: error.to_string(), exit }
+    }
+}
+
+impl From<CallError> for Failure {
+    fn from(error: CallError) -> Self {
+        let exit = match error {
+            CallError::Client(error) => return error.into(),
+            CallError::Offline => Exit::Network,
+            CallError::Ended | CallError::NotRinging => Exit::NotFound,
+            CallError::TooLong { .. } => Exit::Usage,
+            _ => Exit::Refused,
+        };
+        Self::new(exit, error.code(), error.to_string())
     }
 }
 

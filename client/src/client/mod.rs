@@ -8,6 +8,7 @@ mod abuse_report;
 mod account_deletion;
 mod backup;
 mod broadcast_lists;
+mod calls;
 mod chats;
 mod consent;
 mod contact_links;
@@ -83,6 +84,7 @@ use crate::vault::rooms::room::ListedRoom;
 use crate::{clock, sync, vault};
 
 pub use self::abuse_report::AbuseReport;
+pub use self::calls::{CallOptions, Calls};
 pub use self::chats::ChatChanges;
 pub use self::conversation_settings::ConversationFlag;
 pub use self::devices::web_device_name;

@@ -14,7 +14,6 @@ use crate::error::message::MarkFault;
 use crate::error::{ClientError, VaultError};
 use crate::model::body::{Details, Expiry, Mentions, MessageBody};
 use crate::model::message::{Conversation, Message, MessageState, Sent, SentToRoom};
-use crate::model::room::MessageKind;
 use crate::rooms::client_tx::ClientTx;
 use crate::rooms::commits::leaf_renewal;
 use crate::rooms::inbound::slots::rounded;
@@ -187,8 +186,8 @@ impl Client {
         if failed.state != MessageState::Failed {
             return Err(MarkFault::NotFailed(local).into());
         }
-        let text =
-            failed.text.filter(|_| failed.kind == MessageKind::Text).ok_or(MarkFault::NoText(local))?;
+        failed.check_written()?;
+        let text = failed.text.ok_or(MarkFault::NoText(local))?;
         let details = Details { failure: None, imported: None, ..message::details(tx.vault.db()?, local)? };
         let blobs: Vec<_> = details.files.iter().map(|file| file.blob).collect();
         let in_reply_to = failed.answers.map(|answered| answered.id);
@@ -278,7 +277,9 @@ pub(super) fn store_outgoing(
         let timer = facts::find(tx.vault.db()?, within, &Subject::Timer)?.and_then(|fact| fact.value);
         body.expiry = timer.map(Expiry::AfterReading);
     }
-    finish_draft(tx, to, within.as_ref(), &body)?;
+    if body.details.call.is_none() {
+        finish_draft(tx, to, within.as_ref(), &body)?;
+    }
     let mentioning = body.details.mentioning.as_ref().unwrap_or(&body.text);
     body.mentions = mentions(tx, to, mentioning)?;
     body.details.group_mentions = match to {

@@ -9,7 +9,7 @@ use crate::error::ClientError;
 use crate::files::kept::delete_unused;
 use crate::vault::Vault;
 use crate::vault::account::{import_parts, records};
-use crate::vault::messages::{actions, expiry, retention};
+use crate::vault::messages::{actions, calls, expiry, retention};
 
 /// Maximum retention time, days: a hundred years.
 pub(crate) const MAX_DAYS: u64 = 36_500;
@@ -22,6 +22,7 @@ pub(crate) async fn delete_old(vault: &Vault) -> Result<u64, ClientError> {
     // No relay has a message from before this time.
     let oldest = Millis(clock::now().0.saturating_sub(RETENTION_MS));
     actions::forget_strays(tx.db()?, oldest)?;
+    calls::forget_early(tx.db()?, oldest)?;
     records::forget_expired(tx.db()?, oldest)?;
     import_parts::forget(tx.db()?, oldest)?;
     tx.commit().await?;

@@ -11,6 +11,7 @@ use posthouse_spec::limits::MAX_MENTIONS;
 use posthouse_spec::{AccountId, MessageId, Millis};
 use serde::{Deserialize, Serialize};
 
+use super::call_record::{CallRecord, title};
 use super::file::StoredFile;
 use super::group_mention::GroupMention;
 use super::link_preview::LinkPreview;
@@ -58,6 +59,9 @@ pub(crate) struct Details {
     /// What a system message says. It is no event, because own devices of earlier versions could not read that.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(crate) notice: Option<ChatNotice>,
+    /// The call that it starts.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(crate) call: Option<CallRecord>,
     /// Files that belong to the text.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub(crate) files: Vec<StoredFile>,
@@ -113,6 +117,7 @@ impl MessageBody {
             },
             caption: (!self.details.files.is_empty()).then_some(self.text.len() as u64),
             poll: self.details.poll.then_some(true),
+            call: self.details.call.as_ref().map(CallRecord::to_content),
             group_mentions: List::new(self.group_mentions().map(GroupMention::to_content).collect())
                 .ok()
                 .filter(|mentions| !mentions.is_empty()),
@@ -133,8 +138,11 @@ impl MessageBody {
         self.details.group_mentions.iter().filter(|mention| mention.is_in(&self.text))
     }
 
-    /// Returns the text with a description of the files, for clients that do not know files.
+    /// Returns the text with a description of the files or the call, for clients that do not know those.
     fn text_for_all(&self) -> Cow<'_, str> {
+        if self.details.call.is_some() {
+            return Cow::Owned(format!("[{}. Update Posthouse to answer.]", self.text));
+        }
         let files = &self.details.files;
         if files.is_empty() {
             return Cow::Borrowed(&self.text);
@@ -152,6 +160,14 @@ impl MessageBody {
     pub(crate) fn from_content(content: &MimiContent) -> Result<Option<Self>, Malformed> {
         let Some(text) = content.as_text() else { return Ok(None) };
         let extras = content.extras()?;
+        let expiry = content.expires.map(|(is_relative, seconds)| match is_relative {
+            true => Expiry::AfterReading(u64::from(seconds)),
+            false => Expiry::At(Millis(u64::from(seconds) * 1000)),
+        });
+        if let Some(start) = &extras.call {
+            let details = Details { call: Some(CallRecord::from_content(start)), ..Details::default() };
+            return Ok(Some(Self { expiry, details, ..Self::of(title(start.video)) }));
+        }
         let attached = extras.files.unwrap_or_default().into_vec();
         let files: Vec<StoredFile> = attached.iter().filter_map(StoredFile::from_content).collect();
         // The description stays if it is about files that this version does not know either.
@@ -162,10 +178,7 @@ impl MessageBody {
             text: text.to_owned(),
             in_reply_to: content.in_reply_to,
             mentions: extras.mentions.unwrap_or_default(),
-            expiry: content.expires.map(|(is_relative, seconds)| match is_relative {
-                true => Expiry::AfterReading(u64::from(seconds)),
-                false => Expiry::At(Millis(u64::from(seconds) * 1000)),
-            }),
+            expiry,
             details: Details {
                 forwarded: extras.forwarded == Some(true),
                 files,

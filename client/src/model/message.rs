@@ -198,7 +198,7 @@ pub struct Message {
     /// In search results: the file name that matched, if the text alone does not match.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub matched_file: Option<String>,
-    /// The content of a system message that has no `news`. A text has only the notice `passed-on`.
+    /// The content of a system message that has no `news`. A text has only the notice `passed-on` or `call`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub notice: Option<ChatNotice>,
     /// The messenger from which the message was imported. Such a message has no `account`, and only this account has a
@@ -252,9 +252,19 @@ impl Message {
         Some(format!("passed on by {who}{}", if unconfirmed { ", unconfirmed" } else { "" }))
     }
 
-    /// Checks that a person wrote it. A system notice has a text too, but this device has composed that text.
+    /// Checks whether it is the line of a call.
+    #[must_use]
+    pub fn is_call(&self) -> bool {
+        matches!(self.notice, Some(ChatNotice::Call { .. }))
+    }
+
+    /// Checks that a person wrote it. A system notice and a call have a text too, but this device has composed that text.
     pub(crate) fn check_written(&self) -> Result<(), MarkFault> {
-        if self.kind == MessageKind::Text { Ok(()) } else { Err(MarkFault::NoText(self.local)) }
+        if self.kind == MessageKind::Text && !self.is_call() {
+            Ok(())
+        } else {
+            Err(MarkFault::NoText(self.local))
+        }
     }
 
     /// Returns the id by which this account's devices know it.

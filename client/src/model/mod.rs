@@ -6,6 +6,8 @@ pub(crate) mod address;
 pub(crate) mod address_status;
 pub(crate) mod body;
 pub(crate) mod broadcast_list;
+pub(crate) mod call;
+pub(crate) mod call_record;
 pub(crate) mod capacity;
 pub(crate) mod chat;
 pub(crate) mod device;

@@ -1,8 +1,9 @@
 //! Moves of accounts and groups. The field names are stable: they appear in JSON output and in the vault.
 
-use posthouse_spec::{AccountId, Alias, Domain, Millis, RoomId};
+use posthouse_spec::{AccountId, Alias, CallId, Domain, Millis, RoomId};
 use serde::{Deserialize, Serialize};
 
+use crate::model::call_record::{CallOutcome, describe};
 use crate::model::person::PeerRef;
 use crate::model::room::lasting;
 
@@ -295,6 +296,17 @@ pub enum ChatNotice {
         /// The admin.
         account: AccountId,
     },
+    /// A voice or video call. Its message is a text from the caller.
+    Call {
+        /// Id of the call. While it is running, show that instead of the outcome.
+        id: CallId,
+        /// Whether it was started as a video call.
+        video: bool,
+        /// What has become of it so far.
+        outcome: CallOutcome,
+        /// Its duration, once somebody has hung up.
+        seconds: Option<u32>,
+    },
     /// A notice from a newer version.
     #[serde(other)]
     Unknown,
@@ -375,6 +387,7 @@ impl ChatNotice {
             Self::HistoryRule { account, .. } | Self::Enlarged { account } => *account,
             Self::AccountMoved { .. }
             | Self::PassedOn { .. }
+            | Self::Call { .. }
             | Self::AddressTwice { .. }
             | Self::NotArrived { .. }
             | Self::HubChanged { .. }
@@ -503,6 +516,7 @@ impl ChatNotice {
             Self::NotInUse { .. } => {
                 format!("the account of {who} is currently inactive: no one reads messages sent to it")
             }
+            Self::Call { video, outcome, seconds, .. } => describe(*video, *outcome, *seconds),
             Self::Unknown => "a notice that this version cannot show".to_owned(),
         }
     }

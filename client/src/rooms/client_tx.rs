@@ -13,8 +13,10 @@ use posthouse_spec::content::{Extras, MimiContent, Unread};
 use posthouse_spec::{MessageId, Millis, RoomId};
 
 use crate::clock;
+use crate::context::calls::{Received, SharedCalls};
 use crate::context::{Context, Signals};
 use crate::error::{ClientError, VaultError};
+use crate::model::call::CallLineChange;
 use crate::model::event::{Event, Notice};
 use crate::vault::Tx;
 use crate::vault::account::owner::Owner;
@@ -62,6 +64,11 @@ pub(crate) struct ClientTx<'a> {
     pub(crate) files: bool,
     /// Room that this transaction joins.
     pub(crate) joining: Option<RoomId>,
+    /// Signals for the running calls.
+    pub(crate) call_inputs: Vec<Received>,
+    /// Changes of the lines of calls.
+    pub(crate) call_lines: Vec<CallLineChange>,
+    calls: &'a SharedCalls,
     signals: &'a Signals,
     events: Vec<Event>,
     loads: HashMap<RoomId, QueueLoad>,
@@ -80,6 +87,9 @@ impl<'a> ClientTx<'a> {
             offers: false,
             files: false,
             joining: None,
+            call_inputs: Vec::new(),
+            call_lines: Vec::new(),
+            calls: &context.calls,
             signals: &context.signals,
             events: Vec::new(),
             loads: HashMap::new(),
@@ -238,6 +248,13 @@ impl<'a> ClientTx<'a> {
             }
         }
         self.vault.commit().await?;
+        for received in self.call_inputs {
+            self.calls.receive(received);
+        }
+        for change in self.call_lines {
+            // Fails if nobody listens.
+            let _ = self.calls.lines.send(change);
+        }
         if self.timers {
             self.signals.timers.notify_one();
         }

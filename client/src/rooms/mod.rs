@@ -11,6 +11,7 @@
 //! | another member's account has moved | [`moving::moved_members`] |
 //! | this account has moved, or a relay has lost a direct room | `sync::displaced_chats` |
 
+pub(crate) mod calls;
 pub(crate) mod client_tx;
 pub(crate) mod closed;
 pub(crate) mod commits;

@@ -8,6 +8,7 @@ use rusqlite::Connection;
 
 use crate::context::Signals;
 use crate::error::VaultError;
+use crate::rooms::calls;
 use crate::rooms::profiles::mention_secret;
 use crate::vault::delivery::outbox::PendingMessage;
 use crate::vault::rooms::{mutes, room};
@@ -39,6 +40,9 @@ pub(super) fn hint(
 ) -> Result<Hint, VaultError> {
     if !item.speaks || item.is_note {
         return Ok(Hint::SILENT);
+    }
+    if item.body.details.call.is_some() && calls::rings(db, &item.room)? {
+        return Ok(Hint::RINGS);
     }
     let Some(secret) = secret else { return Ok(Hint::WAKES) };
     let mut mentioned = item.body.mentions.to_vec();

@@ -13,6 +13,7 @@
 
 mod account_chains;
 mod backoff;
+mod calls;
 mod cards;
 mod chain_batches;
 mod colleagues;
@@ -51,13 +52,14 @@ pub(crate) mod team_overview;
 mod teams;
 #[cfg(test)]
 pub(crate) mod testing;
+mod turn_servers;
 mod upload_wait;
 mod uploads;
 mod work;
 
 use std::time::Duration;
 
-use futures::future::BoxFuture;
+use futures::future::{BoxFuture, OptionFuture};
 use posthouse_runtime::{rest, time};
 use posthouse_spec::client::Refusal;
 use tokio::sync::mpsc;
@@ -81,6 +83,7 @@ pub use self::peek::{Peek, PeekPosition, Peeked, PeekedEvent};
 pub(crate) use self::people::{join_now, shown};
 pub(crate) use self::request_preview::preview;
 pub(crate) use self::submit::nothing_to_send;
+pub(crate) use self::turn_servers::own_server as own_turn_server;
 pub(crate) use self::upload_wait::UploadWait;
 
 /// Runs a sync. After a move of the account it continues at the new relay, and after a rename under the new alias.
@@ -222,7 +225,9 @@ async fn everything(
     wait: UploadWait,
 ) -> Result<(), ClientError> {
     let goes_on = matches!(until, Until::Cancelled(_));
+    let calls = OptionFuture::from(goes_on.then(|| Box::pin(calls::run(context))));
     tokio::select! {
+        Some(failed) = calls => failed,
         exchanged = exchange(context, emitter, until, wait) => exchanged,
         watched = expiry::watch(context, emitter) => watched,
         () = expiry::erase(context) => Ok(()),
@@ -319,6 +324,7 @@ async fn rest_until_needed(context: &Context) -> Result<(), ClientError> {
         && nothing_to_send(context).await?
         && uploads::is_done(context).await?
         && context.signals.is_quiet()
+        && !context.calls.is_in_call()
     {
         tokio::select! {
             () = rest::ended() => {}

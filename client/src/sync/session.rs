@@ -20,6 +20,7 @@ use crate::clock;
 use crate::connection::socket;
 use crate::connection::socket::{Reader, Received, Writer};
 use crate::context::Context;
+use crate::context::calls::Online;
 use crate::error::ClientError;
 use crate::model::event::{Event, Notice};
 use crate::vault::account::link_page;
@@ -91,6 +92,7 @@ pub(super) async fn run(context: &Context, emitter: &Emitter, mode: Mode) -> Res
         cursor,
         acked: ready.acked,
         caught_up: false,
+        online: None,
         held: receive::Held::default(),
         heard: Instant::now(),
         pinged: false,
@@ -111,6 +113,7 @@ pub(super) async fn run(context: &Context, emitter: &Emitter, mode: Mode) -> Res
         result = Box::pin(uploads::run(context, emitter)) => result,
         result = Box::pin(imports::run(context, emitter)) => result,
     };
+    connection.online = None;
     context.backlog.send_replace(0);
     // A broken connection cannot be closed properly.
     let _ = timeout(CLOSE_TIMEOUT, writer.close()).await;
@@ -227,6 +230,7 @@ struct Connection<'a> {
     /// Position that was acknowledged to the relay.
     acked: MailboxSeq,
     caught_up: bool,
+    online: Option<Online<'a>>,
     held: receive::Held,
     heard: Instant,
     pinged: bool,
@@ -245,7 +249,8 @@ impl Connection<'_> {
             self.note_caught_up().await?;
             self.forget_expired_epochs().await?;
             let now = Instant::now();
-            let ends_when_done = self.once || rest::is_wanted();
+            let is_in_call = self.context.calls.is_in_call();
+            let ends_when_done = self.once || rest::is_wanted() && !is_in_call;
             if ends_when_done && self.is_done(now).await? {
                 return Ok(());
             }
@@ -264,7 +269,7 @@ impl Connection<'_> {
                     self.take(received, &mut reader).await?;
                 }
                 () = context.signals.connection.notified() => {}
-                () = rest::wanted(), if !ends_when_done => {}
+                () = rest::wanted(), if !ends_when_done && !is_in_call => {}
                 // Wakes up when the queue has space again.
                 permits = out.reserve_many(if full { 2 } else { OUT_QUEUE }), if crowded => drop(permits.is_ok()),
                 () = sleep_until(wake) => self.check_silence()?,
@@ -361,6 +366,7 @@ impl Connection<'_> {
         if !self.caught_up && self.cursor >= self.head {
             self.held.release(self.context, self.emitter).await?;
             self.caught_up = true;
+            self.online = Some(self.context.calls.online());
             self.context.signals.set_caught_up(true);
             // Messages to groups have waited for this.
             self.context.signals.connection.notify_one();

@@ -18,7 +18,9 @@ use posthouse_spec::{RoomId, SlotChange, SlotVersion};
 use tokio::sync::mpsc;
 
 use super::emitter::Emitter;
+use crate::calls::Input;
 use crate::context::Context;
+use crate::context::calls::Received;
 use crate::error::ClientError;
 use crate::model::event::Event;
 use crate::model::presence::TypingUpdate;
@@ -95,7 +97,7 @@ impl Slots {
         Ok((done && context.typing.is_empty()) || since.elapsed() >= MAX_IDLE_WAIT)
     }
 
-    /// Writes due slots and typing notifications. Never waits for `out`, and leaves space for
+    /// Writes due slots and ephemerals. Never waits for `out`, and leaves space for
     /// messages.
     pub(super) async fn feed(
         &mut self,
@@ -106,6 +108,11 @@ impl Slots {
         if !self.on {
             context.typing.take();
             return Ok(());
+        }
+        let beacon = context.calls.beacon.lock().take();
+        if let Some(beacon) = beacon {
+            // If the queue is full, the next beacon makes up for this one.
+            let _ = out.try_send(Some(Up::Ephemeral(beacon)));
         }
         self.tell_typing(context, out).await?;
         let room = AT_ONCE.saturating_sub(self.in_flight.len()).min(out.capacity() / 2);
@@ -234,9 +241,14 @@ fn read_ephemeral(
         return Ok(None);
     }
     let Ok((state, keys)) = tx.room(&push.room) else { return Ok(None) };
-    let Ok((member, EphemeralBody::Typing(typing))) = state.open_ephemeral(keys, &push.origin, &push.body)
-    else {
-        return Ok(None);
+    let (member, typing) = match state.open_ephemeral(keys, &push.origin, &push.body) {
+        Ok((member, EphemeralBody::Typing(typing))) => (member, typing),
+        Ok((member, EphemeralBody::Call(beacon))) => {
+            let (chat, input) = (row.conversation(), Input::Beacon(beacon));
+            context.calls.receive(Received { chat, account: member.account, device: member.device, input });
+            return Ok(None);
+        }
+        Err(_) => return Ok(None),
     };
     let (alias, standing) = contacts::alias_and_standing(tx.db()?, &member.account)?;
     let allowed = privacy::find(tx.db()?, Some(&row.conversation()))?;

@@ -302,6 +302,26 @@ impl OpenVault {
         self.database.connection()
     }
 
+    fn room(&mut self, id: &RoomId) -> Result<(&mut Room, &mut Keys), ClientError> {
+        let OpenVault { keys, rooms, .. } = self;
+        let room = match rooms.entry(*id) {
+            std::collections::hash_map::Entry::Occupied(entry) => entry.into_mut(),
+            std::collections::hash_map::Entry::Vacant(entry) => {
+                let room = Room::load(keys, id).map_err(|error| ClientError::Room {
+                    doing: format!("open room {id}"),
+                    why: error.to_string(),
+                })?;
+                entry.insert(room)
+            }
+        };
+        Ok((room, keys))
+    }
+
+    fn account(&mut self, id: &AccountId) -> Result<Option<Arc<Account>>, VaultError> {
+        let chain = people::contacts::encoded_chain(self.connection()?, id)?;
+        chain.map(|chain| self.chains.validate(chain)).transpose()
+    }
+
     /// Rolls back an abandoned transaction, and reloads the state in memory.
     fn reload(&mut self) -> Result<(), VaultError> {
         if !self.dirty {
@@ -327,6 +347,16 @@ impl Reader<'_> {
     /// Returns the connection to the database.
     pub(crate) fn db(&mut self) -> Result<&mut Connection, VaultError> {
         self.open.connection()
+    }
+
+    /// Returns a room, with the MLS keys that its operations need.
+    pub(crate) fn room(&mut self, id: &RoomId) -> Result<(&Room, &Keys), ClientError> {
+        self.open.room(id).map(|(room, keys)| (&*room, &*keys))
+    }
+
+    /// Returns the account of a contact.
+    pub(crate) fn account(&mut self, id: &AccountId) -> Result<Option<Arc<Account>>, VaultError> {
+        self.open.account(id)
     }
 }
 
@@ -367,24 +397,12 @@ impl Tx<'_> {
 
     /// Returns a room, with the MLS keys that its operations need.
     pub(crate) fn room(&mut self, id: &RoomId) -> Result<(&mut Room, &mut Keys), ClientError> {
-        let OpenVault { keys, rooms, .. } = &mut *self.open;
-        let room = match rooms.entry(*id) {
-            std::collections::hash_map::Entry::Occupied(entry) => entry.into_mut(),
-            std::collections::hash_map::Entry::Vacant(entry) => {
-                let room = Room::load(keys, id).map_err(|error| ClientError::Room {
-                    doing: format!("open room {id}"),
-                    why: error.to_string(),
-                })?;
-                entry.insert(room)
-            }
-        };
-        Ok((room, keys))
+        self.open.room(id)
     }
 
     /// Returns the account of a contact.
     pub(crate) fn account(&mut self, id: &AccountId) -> Result<Option<Arc<Account>>, VaultError> {
-        let chain = people::contacts::encoded_chain(self.db()?, id)?;
-        chain.map(|chain| self.open.chains.validate(chain)).transpose()
+        self.open.account(id)
     }
 
     /// Adds a room that was just created or joined.

@@ -250,6 +250,12 @@ pub(crate) fn line(line: &Line, style: Style) -> String {
         Line::Receipts { receipts, names } => presence::receipts(receipts, names, style),
         Line::Receipt { news, shown } => presence::receipt(news, shown.as_ref(), style),
         Line::Typing { news, shown } => presence::typing(news, shown.as_ref(), style),
+        Line::Calls(state) => counted(state.calls.len() as u64, "call", "calls"),
+        Line::CallDeclined { .. } => "declined".to_owned(),
+        Line::CallSession { .. }
+        | Line::CallServers { .. }
+        | Line::CallUpdated(_)
+        | Line::CallMerged { .. } => String::new(),
         Line::Presence { presence, shown } => presence::presence(presence, shown.as_ref(), style),
         Line::Privacy(privacy) => presence::privacy(privacy),
         Line::Wake(wake) => presence::wake(wake),

@@ -10,6 +10,7 @@ pub mod account;
 mod audit;
 pub mod backup;
 pub mod broadcast_list;
+pub mod call;
 mod chats;
 pub mod contact;
 pub mod conversation;
@@ -45,6 +46,7 @@ use std::time::Duration;
 use account::AccountCommand;
 use backup::BackupCommand;
 use broadcast_list::ListCommand;
+use call::CallCommand;
 use clap::Subcommand;
 use contact::{ContactCommand, ProfileCommand};
 use conversation::ConversationCommand;
@@ -108,6 +110,9 @@ pub enum Request {
     /// Manages broadcast lists, which send one message to several people separately.
     #[command(subcommand, arg_required_else_help = true, after_help = broadcast_list::EXAMPLES)]
     List(ListCommand),
+    /// Shows and declines voice and video calls.
+    #[command(subcommand, arg_required_else_help = true, after_help = call::EXAMPLES)]
+    Call(CallCommand),
     /// Lists, links, renames and revokes your devices.
     #[command(subcommand, arg_required_else_help = true, after_help = device::EXAMPLES)]
     Device(DeviceCommand),
@@ -231,6 +236,7 @@ impl Request {
             room::GroupCommand::schema(),
             invite_link::InviteLinkCommand::schema(),
             ListCommand::schema(),
+            CallCommand::schema(),
             DeviceCommand::schema(),
             WakeCommand::schema(),
             WebhookCommand::schema(),
@@ -275,6 +281,7 @@ impl TimedRequest {
             Request::Profile(command) => Box::pin(command.run(session, output)),
             Request::Room(command) => Box::pin(command.run(session, options, output)),
             Request::List(command) => Box::pin(command.run(session, options, output)),
+            Request::Call(command) => Box::pin(command.run(session, options, output)),
             Request::Device(command) => Box::pin(command.run(session, options, output)),
             Request::Wake(command) => Box::pin(command.run(session, output)),
             Request::Webhook(command) => Box::pin(command.run(session, options, output)),

@@ -6,15 +6,15 @@
 use std::collections::BTreeMap;
 
 use posthouse_client::{
-    AbuseReport, Applicant, BroadcastList, ChangeStatus, Device, DirectoryEntries, HistoryProgress,
-    ImportPreview, ImportProgress, Join, LinkPreview, MentionSettings, Message, MessageReceipts,
-    MessageState, MessageUpdate, MovePlan, Notice, OwnTeams, PastImport, PeerRef, Person, PersonProfile,
-    Presence, Privacy, ReceiptUpdate, Report, Request, RequestPreview, RevokedDevice, RoomCapacity, RoomLink,
-    RoomMember, RoomMoves, RoomProfile, RoomRules, RoomSummary, RoomTeams, SafetyNumber, ShownName,
-    StoredDraft, Transfer, TypingUpdate, WaitingChat, Webhook, Whoami,
+    AbuseReport, Applicant, BroadcastList, CallsState, ChangeStatus, Device, DirectoryEntries,
+    HistoryProgress, IceServer, ImportPreview, ImportProgress, Join, LinkPreview, MentionSettings, Message,
+    MessageReceipts, MessageState, MessageUpdate, MovePlan, Notice, OwnTeams, PastImport, PeerRef, Person,
+    PersonProfile, Presence, Privacy, ReceiptUpdate, Report, Request, RequestPreview, RevokedDevice,
+    RoomCapacity, RoomLink, RoomMember, RoomMoves, RoomProfile, RoomRules, RoomSummary, RoomTeams,
+    SafetyNumber, ShownName, StoredDraft, Transfer, TypingUpdate, WaitingChat, Webhook, Whoami,
 };
 use posthouse_spec::client::http::{Base64, QuietTime, WakeHop};
-use posthouse_spec::{AccountId, Alias, DeviceId, Domain, MessageId, Millis, RoomId};
+use posthouse_spec::{AccountId, Alias, CallId, CallSession, DeviceId, Domain, MessageId, Millis, RoomId};
 use serde::{Deserialize, Serialize};
 
 use crate::view::{ActivityView, Audit, Chat, MessageView, NameMatch};
@@ -454,6 +454,30 @@ pub enum Line {
         /// The person's display name, if no alias leads to them.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         shown: Option<ShownName>,
+    },
+    /// The calls that are ringing or running. Printed by `call list`, and by `listen` after each change.
+    Calls(CallsState),
+    /// This device's new session in a call.
+    CallSession {
+        /// The session.
+        session: CallSession,
+    },
+    /// Printed by `call decline`.
+    CallDeclined {
+        /// The ids of the calls that were declined.
+        calls: Vec<CallId>,
+    },
+    /// The TURN servers for a test call.
+    CallServers {
+        /// The server of your relay; empty if it has none, or does not answer.
+        ice_servers: Vec<IceServer>,
+    },
+    /// The line of a call has a new outcome or duration. Printed by `listen`.
+    CallUpdated(Box<MessageView>),
+    /// The line of a call is gone, because two calls that were started at the same time have become one. Printed by `listen`.
+    CallMerged {
+        /// The `local` of the line.
+        local: u64,
     },
     /// When a person was last online. Printed by `presence` and `listen`.
     Presence {

@@ -1,8 +1,8 @@
 //! Events of a live sync as output lines: for the `listen` that owns the vault, and for those that follow it.
 
 use posthouse_client::{
-    ChangeStatus, ChangedChats, ChatChanges, Client, Conversation, Event, ImportProgress, MessageState,
-    Notice, Presence, ReceiptUpdate, ShownName, Transfer, TypingUpdate, Who,
+    CallLineChange, ChangeStatus, ChangedChats, ChatChanges, Client, Conversation, Event, ImportProgress,
+    MessageState, Notice, Presence, ReceiptUpdate, ShownName, Transfer, TypingUpdate, Who,
 };
 use posthouse_runtime::time::sleep;
 use tokio::sync::broadcast::Receiver;
@@ -61,9 +61,41 @@ pub(crate) async fn report(
     tokio::select! {
         reported = report_events(client, events, output) => reported,
         closed = transfers::report(transfers, output) => Err(closed),
+        reported = report_calls(client, output) => reported,
+        reported = report_call_lines(client, output) => reported,
         reported = report_chats(chats, output) => reported,
         reported = report_backlog(progress.map(Client::backlog), output) => reported,
         reported = report_import(progress.map(Client::import_progress), output) => reported,
+    }
+}
+
+async fn report_calls(client: &Client, output: &OutputSender) -> Result<(), Failure> {
+    let mut state = client.calls().state();
+    if !state.borrow_and_update().calls.is_empty() {
+        state.mark_changed();
+    }
+    while state.changed().await.is_ok() {
+        let line = Line::Calls(state.borrow_and_update().clone());
+        output.line(line).await?;
+    }
+    std::future::pending().await
+}
+
+async fn report_call_lines(client: &Client, output: &OutputSender) -> Result<(), Failure> {
+    let mut changes = client.calls().line_changes();
+    loop {
+        let line = match changes.recv().await {
+            Ok(CallLineChange::Updated(local)) => match client.message(local).await {
+                Ok(message) => Line::CallUpdated(Box::new(message.into())),
+                // It was deleted meanwhile. The sync reports a vault that fails.
+                Err(_) => continue,
+            },
+            Ok(CallLineChange::Merged(local)) => Line::CallMerged { local },
+            Ok(_) => continue,
+            Err(RecvError::Lagged(missed)) => Line::Notice(missed_events(missed)),
+            Err(RecvError::Closed) => return std::future::pending().await,
+        };
+        output.line(line).await?;
     }
 }
 

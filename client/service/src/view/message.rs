@@ -79,6 +79,8 @@ pub enum MessageContent {
     Files,
     /// Its `poll`.
     Poll,
+    /// A voice or video call: `notice` has its outcome.
+    Call,
     /// An event in the room: `news` has it as data, and `text` as a sentence.
     Event,
     /// A note that the message was deleted for everyone.
@@ -239,6 +241,7 @@ fn content(message: &Message, is_poll: bool) -> MessageContent {
         _ if message.kind == MessageKind::Room => MessageContent::Event,
         _ if message.deleted.is_some() => MessageContent::Deleted,
         _ if message.state == MessageState::Undecryptable => MessageContent::Undecryptable,
+        _ if message.is_call() => MessageContent::Call,
         None | Some("") if message.opened || !message.files.is_empty() => MessageContent::Files,
         None => MessageContent::Unsupported,
         Some(_) if is_poll => MessageContent::Poll,
@@ -285,6 +288,9 @@ fn progress(message: &Message) -> Option<Progress> {
 
 /// Returns the actions that the SDK does not refuse for this message.
 fn actions(message: &Message, content: MessageContent) -> Vec<MessageAction> {
+    if content == MessageContent::Call {
+        return vec![MessageAction::DeleteHere];
+    }
     let is_own = message.direction == Direction::Out;
     let has_content = matches!(content, MessageContent::Text | MessageContent::Files | MessageContent::Poll);
     let is_readable = has_content && !message.opened;

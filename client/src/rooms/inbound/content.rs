@@ -16,6 +16,7 @@ use crate::error::ClientError;
 use crate::model::body::MessageBody;
 use crate::model::message::MessageState;
 use crate::model::room_summary::RoomState;
+use crate::rooms::calls;
 use crate::rooms::client_tx::ClientTx;
 use crate::rooms::commits::growth;
 use crate::rooms::members::crowd;
@@ -264,6 +265,9 @@ fn take_repair(
     }
     if let Some(Ok(unread)) = unread {
         undecrypted::answer(tx, message, &unread)?;
+        if let Some(signal) = &unread.call {
+            calls::signals::take(tx, room, message, signal)?;
+        }
         if let Some(gaps) = &unread.gaps {
             lost_messages::answer(tx, room, message, gaps)?;
         }
@@ -504,6 +508,11 @@ fn put(
         return Ok(tx.emit_message(local)?);
     }
     slots::hear(tx, &room.current, (&message.device, &message.account), local)?;
+    if let Some(call) = body.ok().and_then(|body| body.details.call.as_ref())
+        && !calls::lines::catch_up(tx, &room.conversation(), &call.id)?
+    {
+        return Ok(());
+    }
     let disappears = body.is_ok_and(|body| body.expiry.is_some());
     if message_actions::catch_up(tx, room, &id)?
         && device_room::catch_up(tx, &id)?

@@ -88,6 +88,7 @@ pub(super) fn is_lasting(content: &MimiContent, extras: &Extras) -> bool {
     content.as_text().is_some()
         && content.expires.is_none()
         && extras.fallback != Some(true)
+        && extras.call.is_none()
         && extras.allows_growth != Some(true)
         && extras.files.iter().flat_map(|files| files.iter()).all(|file| file.once != Some(true))
 }

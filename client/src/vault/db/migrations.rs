@@ -79,6 +79,7 @@ const MIGRATIONS: &[(i64, &str, &str)] = &[
     (72, "growth", include_str!("../../../migrations/0072_growth.sql")),
     (73, "crowds", include_str!("../../../migrations/0073_crowds.sql")),
     (74, "shareable intents", include_str!("../../../migrations/0074_shareable_intents.sql")),
+    (75, "calls", include_str!("../../../migrations/0075_calls.sql")),
 ];
 
 /// The table of applied migrations, in the format of sqlx, by which earlier versions recognise a newer vault.

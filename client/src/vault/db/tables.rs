@@ -95,6 +95,7 @@ pub(crate) const HISTORY_TAKEN: Table = Table { name: "history_taken", except: &
 /// room's tree or a text.
 #[cfg(test)]
 pub(crate) const EXCLUDED_TABLES: &[&str] = &[
+    "early_call_signals",
     "mls",
     "key_packages",
     "intents",

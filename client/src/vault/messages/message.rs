@@ -8,10 +8,12 @@ use rusqlite::{Connection, Row, params};
 use super::{actions, names, order, system_messages, undecrypted};
 use crate::error::VaultError;
 use crate::model::body::{Details, Expiry, MessageBody};
+use crate::model::call_record::CallOutcome;
 use crate::model::import::Origin;
 use crate::model::message::Direction;
 use crate::model::message::Message;
 use crate::model::message::MessageState;
+use crate::model::moving::ChatNotice;
 use crate::model::reaction::Quote;
 use crate::model::room::MessageKind;
 use crate::model::shown_name::Names;
@@ -103,13 +105,19 @@ fn read(row: &Row<'_>) -> Result<Message, VaultError> {
     }
     .shown();
     let state = enum_by_name(row, "state", MessageState::from_name)?;
+    let peer_account = optional_id(row, "peer", AccountId::from_slice)?;
+    let call = details.call.map(|call| {
+        let outcome = call.outcome(outgoing, peer_account.is_some());
+        let seconds = call.summary.seconds.filter(|_| outcome == CallOutcome::Answered);
+        ChatNotice::Call { id: call.id, video: call.video, outcome, seconds }
+    });
     Ok(Message {
         local: number(row, "local")?,
         id: optional_id(row, "id", MessageId::from_slice)?,
         room: optional_id(row, "room", RoomId::from_slice)?,
         room_name: row.get("room_name")?,
         peer: optional_name(row, "peer_alias")?,
-        peer_account: optional_id(row, "peer", AccountId::from_slice)?,
+        peer_account,
         sender,
         account,
         direction: if outgoing { Direction::Out } else { Direction::In },
@@ -148,7 +156,7 @@ fn read(row: &Row<'_>) -> Result<Message, VaultError> {
         mentions: Vec::new(),
         names: BTreeMap::new(),
         matched_file: None,
-        notice: details.notice,
+        notice: details.notice.or(call),
         origin,
     })
 }

@@ -2,6 +2,7 @@
 
 pub(crate) mod actions;
 pub(crate) mod activity;
+pub(crate) mod calls;
 pub(crate) mod clearing;
 pub(crate) mod deferred;
 pub(crate) mod early_read_marks;
@@ -9,7 +10,7 @@ pub(crate) mod expiry;
 pub(crate) mod imported;
 pub(crate) mod imports;
 pub(crate) mod message;
-mod names;
+pub(crate) mod names;
 pub(crate) mod notes;
 pub(crate) mod order;
 pub(crate) mod pages;

@@ -54,6 +54,16 @@ pub(super) fn fill(db: &Connection, messages: &mut [Message]) -> Result<(), Vaul
     Ok(())
 }
 
+/// Returns the names of these accounts, which may include the own one.
+pub(crate) fn of_accounts(
+    db: &Connection,
+    accounts: &BTreeSet<AccountId>,
+) -> Result<BTreeMap<AccountId, ShownName>, VaultError> {
+    let (mut known, own) = (look_up(db, accounts)?, mentionable::own(db)?);
+    known.extend(own.shown().filter(|_| accounts.contains(&own.account)).map(|name| (own.account, name)));
+    Ok(known)
+}
+
 /// Makes the name of each author stand for one account only.
 fn complete_authors(db: &Connection, messages: &mut [Message]) -> Result<(), VaultError> {
     let mut authors: BTreeMap<(AccountId, Option<Alias>), ShownName> = BTreeMap::new();

@@ -18,7 +18,7 @@ const DAY: u64 = 24 * 60 * 60 * 1000;
 pub(crate) const BATCH: u32 = 256;
 
 /// Identifies a conversation: by the account in direct rooms, by the room otherwise.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum ConversationId {
     /// All direct rooms with an account.
     Peer(AccountId),

@@ -118,6 +118,12 @@ pub(crate) fn count_devices(db: &Connection, room: &RoomId) -> Result<u64, Vault
     db.one(query, params![room.as_bytes()], |row| number(row, "devices"))
 }
 
+/// Returns the number of accounts in a room.
+pub(crate) fn count_accounts(db: &Connection, room: &RoomId) -> Result<u64, VaultError> {
+    let query = "SELECT count(*) AS accounts FROM members WHERE room = ?";
+    db.one(query, params![room.as_bytes()], |row| number(row, "accounts"))
+}
+
 /// Returns the relays of the people who have a message.
 pub(crate) fn relays_with(db: &Connection, local: u64) -> Result<BTreeSet<Domain>, VaultError> {
     db.collect(

@@ -11,6 +11,7 @@ use crate::vault::account::records;
 use crate::vault::account::records::Record;
 use crate::vault::db::columns::{id, int, number, optional_id};
 use crate::vault::db::sql::Sql as _;
+use crate::vault::messages::retention::ConversationId;
 
 /// A room whose messages are not to be announced.
 pub(crate) struct MutedRoom {
@@ -18,6 +19,18 @@ pub(crate) struct MutedRoom {
     pub(crate) until: Millis,
     /// The chat whose mentions and replies are announced nevertheless.
     pub(crate) chat: Option<RoomId>,
+}
+
+/// Checks whether a conversation is muted now.
+pub(crate) fn is_muted(
+    db: &Connection,
+    conversation: &ConversationId,
+    now: Millis,
+) -> Result<bool, VaultError> {
+    db.exists(
+        "SELECT 1 FROM records WHERE name = 'muted/' || lower(hex(?)) AND CAST(value AS INTEGER) > ?",
+        params![conversation.id(), int(now.0)],
+    )
 }
 
 /// Checks whether this device knows of any mute, refusal, block or false invitation, even a past one.
