@@ -5,7 +5,7 @@
 //! that masquerades and accepts no connections from outside. A [`SiteRelay`] is a relay at a site;
 //! its users run there, too. Wires are tasks of the test between two TAP devices, because not every
 //! kernel has `tc netem`. They implement delay, loss and partitions, with a seeded random
-//! generator.
+//! generator. A [`Script`] runs browsers at the sites.
 //!
 //! The addresses look public, so relays treat them as such, but nothing can leave the namespaces.
 //! The namespaces are removed when the [`Internet`] is dropped. The next run removes what a killed
@@ -14,9 +14,11 @@
 
 mod manifest_server;
 mod namespace;
+mod script;
 mod site_relay;
 mod wire;
 
 pub use namespace::{Internet, Site};
+pub use script::Script;
 pub use site_relay::SiteRelay;
 pub use wire::{Wire, WireQuality};

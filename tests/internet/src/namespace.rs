@@ -37,7 +37,7 @@ table ip home {
 /// A network namespace. Dropping it ends its processes and removes it.
 #[derive(Debug)]
 pub(crate) struct Namespace {
-    name: String,
+    pub(crate) name: String,
 }
 
 impl Namespace {
@@ -173,7 +173,7 @@ impl Site {
 
     /// Returns the namespace through which all traffic of the site passes: the router, if there is
     /// one.
-    fn outer_namespace(&self) -> &Namespace {
+    pub(crate) fn outer_namespace(&self) -> &Namespace {
         self.router.as_ref().unwrap_or(&self.namespace)
     }
 

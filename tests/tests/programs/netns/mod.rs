@@ -2,5 +2,6 @@
 //! only to root; other users see that they were skipped.
 
 mod bad_networks;
+mod calls;
 mod files;
 mod home_networks;
