@@ -63,6 +63,10 @@ pub(crate) enum Scenario {
     Directory,
     /// Files: upload, download, memory, and their effect on messages.
     Media,
+    /// Relayed voice calls: the relay's CPU time compared with coturn, and their effect on messages.
+    Calls,
+    /// The time until a call rings and has sound, in Chromium. Needs root, and runs only if it is named.
+    CallSetup,
     /// The same load on other chat servers, if they are installed.
     Compare,
 }
@@ -97,6 +101,8 @@ impl Scenario {
             Self::Move => "move",
             Self::Directory => "directory",
             Self::Media => "media",
+            Self::Calls => "calls",
+            Self::CallSetup => "call-setup",
             Self::Compare => "compare",
         }
     }
@@ -261,6 +267,23 @@ impl Scenario {
                 "p50_ratio",
                 "ratio",
             ],
+            Self::Calls => &[
+                "relay_cpu_us_per_packet",
+                "cpu_ratio_to_coturn",
+                "relay_arrived_percent",
+                "p50_ms",
+                "p99_ms",
+                "p50_ratio",
+                "ratio",
+            ],
+            Self::CallSetup => &[
+                "connected",
+                "click_to_ring_ms",
+                "accept_to_sound_ms",
+                "sound_ratio_to_bare",
+                "relayed_accept_to_sound_ms",
+                "relayed_sound_ratio_to_bare",
+            ],
             Self::Compare => &[
                 "delivered_per_s",
                 "relay_cpu_s_per_1000",
@@ -337,14 +360,14 @@ pub(crate) struct Args {
     /// Print one JSON object per line instead of a table.
     #[arg(long)]
     pub(crate) json: bool,
-    /// Pairs of users who chat (pairs, federation, flood, silent, media, compare).
+    /// Pairs of users who chat (pairs, federation, flood, silent, media, calls, compare).
     #[arg(long, default_value_t = 100, value_parser = clap::value_parser!(u32).range(1..=4096))]
     pub(crate) pairs: u32,
     /// Maximum number of unanswered messages of one sender (pairs, federation, compare).
     #[arg(long, default_value_t = 16, value_parser = clap::value_parser!(u64).range(1..=SUBMIT_WINDOW))]
     pub(crate) outstanding: u64,
     /// Length of the measurement in seconds, after a warm-up (pairs, federation, latency, distance,
-    /// fanout, compare; dead-peer, flood, silent, media: of each turn).
+    /// fanout, compare; dead-peer, flood, silent, media, calls: of each turn).
     #[arg(long, default_value_t = 10, value_parser = clap::value_parser!(u64).range(1..=3600))]
     pub(crate) seconds: u64,
     /// Idle connections (idle, takeover, compare), or connections that never complete a request (silent).
@@ -366,14 +389,14 @@ pub(crate) struct Args {
     /// Relays to which one relay sends (dead-peer).
     #[arg(long, default_value_t = 50, value_parser = clap::value_parser!(u32).range(2..=200))]
     pub(crate) peers: u32,
-    /// Messages per second to each of them, or of each pair (dead-peer, flood, silent, media).
+    /// Messages per second to each of them, or of each pair (dead-peer, flood, silent, media, calls).
     #[arg(long, default_value_t = 4, value_parser = clap::value_parser!(u32).range(1..=1000))]
     pub(crate) rate: u32,
     /// Messages per second of all pairs together (latency, distance).
     #[arg(long, default_value_t = 200, value_parser = clap::value_parser!(u32).range(10..=100_000))]
     pub(crate) per_second: u32,
     /// Repetitions of the measurement: each without and with the disturbance (dead-peer, flood,
-    /// silent, media), or of the whole (kill, cold, commit, commands, compare).
+    /// silent, media, calls), or of the whole (kill, cold, commit, commands, compare).
     #[arg(long, default_value_t = 3, value_parser = clap::value_parser!(u32).range(1..=100))]
     pub(crate) rounds: u32,
     /// Runs of each scenario, each on fresh relays. Figures are medians, lost messages are added
@@ -444,6 +467,12 @@ pub(crate) struct Args {
     /// Size of the large file, in MiB (media).
     #[arg(long, default_value_t = 2048, value_parser = clap::value_parser!(u32).range(2..=32_768))]
     pub(crate) large_mib: u32,
+    /// Voice calls that are relayed at the same time (calls).
+    #[arg(long, default_value_t = 50, value_parser = clap::value_parser!(u32).range(1..=1000))]
+    pub(crate) calls: u32,
+    /// Calls that are made one after another (call-setup).
+    #[arg(long, default_value_t = 100, value_parser = clap::value_parser!(u32).range(2..=1000))]
+    pub(crate) attempts: u32,
     /// Connect clients to relays with TLS, as over a network (not in client, commands, compare and silent).
     #[arg(long)]
     pub(crate) tls: bool,
@@ -495,7 +524,7 @@ impl Args {
         }
         let can_run = |scenario: &Scenario| match scenario {
             Scenario::Takeover => self.nodes > 1,
-            Scenario::Lossy | Scenario::Month | Scenario::Import => false,
+            Scenario::Lossy | Scenario::Month | Scenario::Import | Scenario::CallSetup => false,
             _ => true,
         };
         Scenario::value_variants().iter().copied().filter(can_run).collect()
@@ -536,7 +565,9 @@ mod tests {
     fn without_words_all_usual_scenarios_run() {
         let with_nodes = parse(&["--store", "postgres://", "--nodes", "3"]).unwrap();
         let mut usual = Scenario::value_variants().to_vec();
-        usual.retain(|scenario| !matches!(scenario, Scenario::Lossy | Scenario::Month | Scenario::Import));
+        usual.retain(|scenario| {
+            !matches!(scenario, Scenario::Lossy | Scenario::Month | Scenario::Import | Scenario::CallSetup)
+        });
         assert_eq!(with_nodes.scenarios(), usual);
         assert_eq!(parse(&[]).unwrap().scenarios().len(), usual.len() - 1);
     }

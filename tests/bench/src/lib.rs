@@ -31,6 +31,7 @@ mod require;
 mod scenario;
 mod stats;
 mod tracked_conversation;
+mod voice;
 mod xmpp;
 
 use std::fs::File;

@@ -1,5 +1,7 @@
 //! The scenarios, one file for each.
 
+mod call_setup;
+mod calls;
 mod client;
 mod cold;
 mod commands;
@@ -92,6 +94,8 @@ async fn run_once(scenario: Scenario, args: &Args, setup: &Setup) -> Result<Row>
         Scenario::Move => Box::pin(moving::run(args, setup)).await,
         Scenario::Directory => Box::pin(directory::run(args, setup)).await,
         Scenario::Media => Box::pin(media::run(args, setup)).await,
+        Scenario::Calls => Box::pin(calls::run(args, setup)).await,
+        Scenario::CallSetup => Box::pin(call_setup::run(args)).await,
         Scenario::Compare => Box::pin(compare::run(args, setup)).await,
     }
 }
