@@ -7,6 +7,7 @@
 
 mod absences;
 mod bed;
+mod calls;
 mod device_offers;
 mod enlarging;
 mod history;

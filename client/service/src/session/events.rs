@@ -61,8 +61,8 @@ pub(crate) async fn report(
     tokio::select! {
         reported = report_events(client, events, output) => reported,
         closed = transfers::report(transfers, output) => Err(closed),
-        reported = report_calls(client, output) => reported,
-        reported = report_call_lines(client, output) => reported,
+        reported = Box::pin(report_calls(client, output)) => reported,
+        reported = Box::pin(report_call_lines(client, output)) => reported,
         reported = report_chats(chats, output) => reported,
         reported = report_backlog(progress.map(Client::backlog), output) => reported,
         reported = report_import(progress.map(Client::import_progress), output) => reported,

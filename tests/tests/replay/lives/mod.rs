@@ -46,7 +46,7 @@ async fn live(world: &mut World) {
 }
 
 /// Calls a function for each seed, on all cores. It returns what has failed.
-fn for_each_seed(default: u64, check: impl Fn(u64) -> Option<String> + Sync) {
+pub(crate) fn for_each_seed(default: u64, check: impl Fn(u64) -> Option<String> + Sync) {
     let first = variable("POSTHOUSE_REPLAY_SEED").or(variable("POSTHOUSE_REPLAY_FROM")).unwrap_or(0);
     let count = variable("POSTHOUSE_REPLAY_SEED")
         .map(|_| 1)

@@ -1,0 +1,355 @@
+//! The signalling of calls between real clients. A stand-in for the apps describes each link by a text that names it.
+
+use std::collections::BTreeSet;
+use std::time::Duration;
+
+use posthouse_client::{
+    CallEnd, CallError, CallLink, CallOptions, CallOutcome, CallState, CallsState, ChatNotice, Conversation,
+    ConversationFlag, OldDevices, OwnCall,
+};
+use posthouse_spec::CallId;
+use rand::rngs::StdRng;
+use rand::{RngExt as _, SeedableRng as _};
+
+use crate::bed::machine::{is_inside, run, test_name};
+use crate::bed::{World, story};
+use crate::lives::for_each_seed;
+
+const STEP_MS: u64 = 100;
+
+fn state(world: &World, name: &str) -> CallsState {
+    world[name].client.calls().state().borrow().clone()
+}
+
+fn session(world: &World, name: &str) -> Option<OwnCall> {
+    state(world, name).own.filter(|own| own.end.is_none())
+}
+
+fn end(world: &World, name: &str) -> Option<CallEnd> {
+    state(world, name).own?.end
+}
+
+/// Returns the devices that ring.
+fn ringing(world: &World) -> Vec<&str> {
+    let rings = |name: &&str| state(world, name).calls.iter().any(|call| call.state == CallState::Ringing);
+    world.devices.keys().map(String::as_str).filter(rings).collect()
+}
+
+/// Returns a device's links, each with this side's description.
+fn links(world: &World, name: &str) -> Vec<(CallLink, String)> {
+    let Some(own) = session(world, name) else { return Vec::new() };
+    let described = |link: CallLink| {
+        let description = format!("{} {}", own.session, link.number);
+        (link, description)
+    };
+    own.peers.iter().filter_map(|peer| peer.link.clone()).map(described).collect()
+}
+
+/// Checks that two devices have each other's description, and a ticket in common.
+fn are_linked(world: &World, one: &str, other: &str) -> bool {
+    links(world, one).iter().any(|(here, mine)| {
+        links(world, other).iter().any(|(there, theirs)| {
+            (here.description.as_ref(), there.description.as_ref()) == (Some(theirs), Some(mine))
+                && here.ice_servers.iter().any(|server| there.ice_servers.contains(server))
+        })
+    })
+}
+
+/// Lets time pass, while the apps do their part.
+async fn pass(world: &World, ms: u64) {
+    for _ in 0..ms / STEP_MS {
+        for (name, device) in &world.devices {
+            let (Some(own), calls) = (session(world, name), device.client.calls()) else { continue };
+            calls.keep(own.session);
+            for (link, description) in links(world, name) {
+                calls.describe(own.session, link.number, &description).expect("a short description");
+            }
+        }
+        tokio::time::sleep(Duration::from_millis(STEP_MS)).await;
+    }
+}
+
+async fn try_call(world: &World, name: &str, chat: &Conversation) -> Result<(), CallError> {
+    world.log(format_args!("{name} presses the call button"));
+    world[name].client.calls().start(chat, CallOptions::default()).await.map(drop)
+}
+
+/// Starts or joins a call, and waits for a second.
+async fn call(world: &World, name: &str, chat: &Conversation) {
+    try_call(world, name, chat).await.expect("the call is possible");
+    pass(world, 1_000).await;
+}
+
+fn hang_up(world: &World, name: &str) {
+    world.log(format_args!("{name} hangs up"));
+    if let Some(own) = session(world, name) {
+        world[name].client.calls().leave(own.session);
+    }
+}
+
+/// Returns the lines of the calls in a chat, and whether each is unread.
+async fn lines(
+    world: &World,
+    name: &str,
+    chat: &Conversation,
+) -> Vec<(CallId, CallOutcome, Option<u32>, bool)> {
+    let line = |message: posthouse_client::Message| match message.notice? {
+        ChatNotice::Call { id, outcome, seconds, .. } => Some((id, outcome, seconds, message.unread)),
+        _ => None,
+    };
+    world[name].history(chat).await.into_iter().filter_map(line).collect()
+}
+
+async fn outcomes(world: &World, name: &str, chat: &Conversation) -> Vec<(CallOutcome, bool)> {
+    lines(world, name, chat).await.into_iter().map(|(_, outcome, _, unread)| (outcome, unread)).collect()
+}
+
+/// Alice and Bob know each other, and he also has a phone. Returns the chats with her and with him.
+async fn two_people(world: &mut World) -> (Conversation, Conversation) {
+    world.add_people("alice@a bob@b").await;
+    world.recover("phone", "bob", OldDevices::Keep).await;
+    world.introduce("alice", "bob").await;
+    (world.with("alice").await, world.with("bob").await)
+}
+
+#[test]
+fn all_devices_ring_until_one_answers_or_declines() {
+    story(async |world| {
+        let (alice, bob) = two_people(world).await;
+        call(world, "alice", &bob).await;
+        assert_eq!(ringing(world), ["bob", "phone"]);
+        assert!(links(world, "alice").is_empty(), "an offer was made before anybody accepted");
+        call(world, "phone", &alice).await;
+        assert!(ringing(world).is_empty() && are_linked(world, "alice", "phone"));
+        assert!(!links(world, "alice")[0].0.relay_only, "contacts may connect directly");
+
+        world.log("Bob moves the call to his desk");
+        call(world, "bob", &alice).await;
+        hang_up(world, "phone");
+        pass(world, 20_000).await;
+        assert!(are_linked(world, "alice", "bob"));
+        hang_up(world, "bob");
+        pass(world, 1_000).await;
+        assert_eq!(end(world, "alice"), Some(CallEnd::Ended));
+        for (name, chat) in [("alice", &bob), ("bob", &alice), ("phone", &alice)] {
+            let lines = lines(world, name, chat).await;
+            assert!(
+                matches!(lines[..], [(_, CallOutcome::Answered, Some(21..=22), false)]),
+                "{name}: {lines:?}"
+            );
+            assert!(state(world, name).calls.is_empty());
+        }
+
+        call(world, "alice", &bob).await;
+        world["bob"].client.calls().decline(None).expect("it rings");
+        pass(world, 1_000).await;
+        assert_eq!((ringing(world), end(world, "alice")), (vec![], Some(CallEnd::Declined)));
+
+        call(world, "alice", &bob).await;
+        pass(world, 58_000).await;
+        assert_eq!(ringing(world), ["bob", "phone"]);
+        pass(world, 3_000).await;
+        assert_eq!((ringing(world), end(world, "alice")), (vec![], Some(CallEnd::Unanswered)));
+        let (answered, declined) = ((CallOutcome::Answered, false), (CallOutcome::Declined, false));
+        assert_eq!(outcomes(world, "phone", &alice).await, [answered, declined, (CallOutcome::Missed, true)]);
+        assert_eq!(
+            outcomes(world, "alice", &bob).await,
+            [answered, declined, (CallOutcome::Unanswered, false)]
+        );
+    });
+}
+
+#[test]
+fn only_a_live_call_of_a_welcome_caller_rings() {
+    story(async |world| {
+        let (alice, bob) = two_people(world).await;
+        world.add_people("sam@a").await;
+        call(world, "sam", &bob).await;
+        pass(world, 8_000).await;
+        assert!(ringing(world).is_empty(), "a stranger rings");
+        hang_up(world, "sam");
+
+        world.offline("phone").await;
+        assert!(matches!(try_call(world, "phone", &alice).await, Err(CallError::Offline)));
+        call(world, "alice", &bob).await;
+        world.online("phone").await;
+        pass(world, 2_000).await;
+        assert_eq!(ringing(world), ["bob", "phone"], "a device that a push has woken rings too");
+        world.offline("phone").await;
+        world.offline("alice").await;
+        pass(world, 8_000).await;
+        world.online("phone").await;
+        assert!(ringing(world).is_empty(), "the caller's app has crashed");
+        assert_eq!(outcomes(world, "phone", &alice).await, [(CallOutcome::Missed, true)]);
+
+        world.online("alice").await;
+        world["bob"]
+            .client
+            .set_conversation_flag(&alice, ConversationFlag::Muted(None), true)
+            .await
+            .expect("a chat");
+        call(world, "alice", &bob).await;
+        assert_eq!(state(world, "bob").calls[0].state, CallState::Running);
+        call(world, "bob", &alice).await;
+        assert!(are_linked(world, "alice", "bob"));
+        world["bob"].client.block(&world["alice"].alias().await).await.expect("a contact");
+        pass(world, 1_000).await;
+        assert_eq!((end(world, "bob"), end(world, "alice")), (Some(CallEnd::Removed), Some(CallEnd::Ended)));
+        world["bob"]
+            .client
+            .set_conversation_flag(&alice, ConversationFlag::Muted(None), false)
+            .await
+            .expect("a chat");
+        call(world, "alice", &bob).await;
+        pass(world, 5_000).await;
+        assert!(
+            state(world, "bob").calls.is_empty() && state(world, "phone").calls.is_empty(),
+            "a blocked person calls"
+        );
+    });
+}
+
+#[test]
+fn a_removed_member_and_a_revoked_device_are_cut_off() {
+    story(async |world| {
+        world.add_people("olga@a bob@b cara@c").await;
+        world.recover("phone", "bob", OldDevices::Keep).await;
+        let group = world.group("olga", "bob cara").await;
+        let chat = Conversation::Room(group);
+        call(world, "olga", &chat).await;
+        assert_eq!(ringing(world), ["bob", "cara", "phone"]);
+        for name in ["cara", "phone"] {
+            call(world, name, &chat).await;
+        }
+        assert!(
+            are_linked(world, "olga", "cara")
+                && are_linked(world, "olga", "phone")
+                && are_linked(world, "cara", "phone")
+        );
+        assert!(
+            links(world, "cara").iter().any(|(link, _)| link.relay_only),
+            "a mere member learns the address"
+        );
+
+        // Cara's app never learns of her removal, and so goes on as if she were a member.
+        world.cut("a", "c");
+        world.try_change("olga", &group, "remove", "cara").await.expect("an owner may");
+        pass(world, 1_000).await;
+        assert!(session(world, "cara").is_some());
+        let own = session(world, "cara").expect("a session");
+        links(world, "cara")
+            .iter()
+            .for_each(|(link, _)| world["cara"].client.calls().reconnect(own.session, link.number));
+        for _ in 0..10 {
+            assert_eq!([links(world, "olga").len(), links(world, "phone").len()], [1, 1]);
+            pass(world, 1_000).await;
+        }
+        assert!(are_linked(world, "olga", "phone"));
+
+        world.revoke("bob", "phone").await;
+        pass(world, 1_000).await;
+        assert!(
+            session(world, "olga").is_some_and(|own| own.peers.is_empty())
+                && session(world, "phone").is_none()
+        );
+    });
+}
+
+#[test]
+fn a_call_recovers_from_a_killed_relay() {
+    story(async |world| {
+        let (alice, bob) = two_people(world).await;
+        call(world, "alice", &bob).await;
+        call(world, "bob", &alice).await;
+        let before = links(world, "alice").remove(0).0;
+        world.relay("b").kill().await;
+        for name in ["alice", "bob"] {
+            let (own, number) = (session(world, name).expect("a session"), links(world, name)[0].0.number);
+            world[name].client.calls().reconnect(own.session, number);
+        }
+        pass(world, 5_000).await;
+        world.relay("b").start().await;
+        pass(world, 30_000).await;
+        assert!(are_linked(world, "alice", "bob"));
+        assert!(
+            links(world, "alice")[0].0.ice_servers.iter().all(|server| !before.ice_servers.contains(server))
+        );
+
+        world.offline("bob").await;
+        let own = session(world, "alice").expect("a session");
+        world["alice"].client.calls().reconnect(own.session, links(world, "alice")[0].0.number);
+        pass(world, 65_000).await;
+        assert_eq!(end(world, "alice"), Some(CallEnd::Lost));
+    });
+}
+
+#[test]
+fn crossed_calls_become_one() {
+    story(async |world| {
+        let (alice, bob) = two_people(world).await;
+        let (hers, his) = tokio::join!(try_call(world, "alice", &bob), try_call(world, "bob", &alice));
+        assert!(hers.is_ok() && his.is_ok());
+        pass(world, 3_000).await;
+        assert!(are_linked(world, "alice", "bob") && ringing(world).is_empty());
+        let id = session(world, "alice").expect("a session").id;
+        for (name, chat) in [("alice", &bob), ("bob", &alice), ("phone", &alice)] {
+            assert_eq!(lines(world, name, chat).await, [(id, CallOutcome::Answered, None, false)], "{name}");
+        }
+    });
+}
+
+/// Two people with two devices each start, join, decline, leave and crash at random, directly or in a group.
+async fn act_at_random(world: &mut World) {
+    const DEVICES: [&str; 4] = ["alice", "tablet", "bob", "phone"];
+    let (alice, bob) = two_people(world).await;
+    world.recover("tablet", "alice", OldDevices::Keep).await;
+    let mut chats = [bob.clone(), bob, alice.clone(), alice];
+    if world.seed % 2 == 1 {
+        chats.fill(Conversation::Room(world.group("alice", "bob").await));
+    }
+    let mut rng = StdRng::seed_from_u64(world.seed);
+    for _ in 0..30 {
+        let who = rng.random_range(0..DEVICES.len());
+        let name = DEVICES[who];
+        match rng.random_range(0..8) {
+            0 => world.offline(name).await,
+            1 | 2 => hang_up(world, name),
+            3 => drop(world[name].client.calls().decline(None)),
+            _ if world[name].is_online() => drop(try_call(world, name, &chats[who]).await),
+            _ => world.devices.get_mut(name).expect("a device").connect(),
+        }
+        pass(world, [0, 0, 100, 1_500][rng.random_range(0..4)]).await;
+    }
+    world.devices.values_mut().for_each(|device| device.connect());
+    pass(world, 20_000).await;
+    let present: Vec<_> = DEVICES.into_iter().filter(|name| session(world, name).is_some()).collect();
+    let calls: BTreeSet<_> = present.iter().filter_map(|name| Some(session(world, name)?.id)).collect();
+    assert!(calls.len() <= 1, "there are several calls");
+    for (at, one) in present.iter().enumerate() {
+        assert!(present[..at].iter().all(|other| are_linked(world, one, other)), "{one} lacks a link");
+    }
+    DEVICES.into_iter().for_each(|name| hang_up(world, name));
+    pass(world, 2_000).await;
+    assert!(DEVICES.into_iter().all(|name| state(world, name).calls.is_empty()), "a call is left");
+    let mut histories = Vec::new();
+    for (name, chat) in DEVICES.into_iter().zip(&chats) {
+        histories.push(lines(world, name, chat).await);
+    }
+    assert_eq!(
+        (&histories[0], &histories[2]),
+        (&histories[1], &histories[3]),
+        "an account's devices disagree"
+    );
+    let ids = |at: usize| histories[at].iter().map(|line| line.0).collect::<Vec<_>>();
+    assert_eq!(ids(0), ids(2), "the two people see different calls");
+}
+
+#[test]
+fn any_order_of_actions_leaves_one_call_and_equal_histories() {
+    if !is_inside(act_at_random) {
+        let test = test_name();
+        for_each_seed(2, |seed| {
+            Some(run(&test, seed, None, None)).filter(|run| !run.passed).map(|run| run.output)
+        });
+    }
+}
