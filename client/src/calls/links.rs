@@ -193,11 +193,12 @@ impl Links {
     ) -> Option<(CallLink, Option<LinkProblem>)> {
         let link = self.all.get(device)?;
         let ice_servers = link.servers.clone()?;
-        let relay_only = self.entry.is_private || !link.peer.is_trusted;
+        // A private peer has no direct path, so this side would give away its address for nothing.
+        let relay_only = self.entry.is_private || link.is_peer_private || !link.peer.is_trusted;
         let problem = if self.entry.is_private && link.is_peer_private && me.home != link.peer.home {
             Some(LinkProblem::BothPrivate)
         } else {
-            ((relay_only || link.is_peer_private) && ice_servers.is_empty()).then_some(LinkProblem::NoRelay)
+            (relay_only && ice_servers.is_empty()).then_some(LinkProblem::NoRelay)
         };
         let (description, candidates) = (link.description.clone(), link.candidates.clone());
         let shown = CallLink {
