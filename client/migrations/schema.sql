@@ -1281,6 +1281,16 @@ CREATE INDEX changes_created ON changes (room, created) WHERE not_before IS NOT 
 
 CREATE INDEX changes_not_before ON changes (room, not_before) WHERE not_before IS NOT NULL AND state IN ('waiting', 'deciding');
 
+CREATE INDEX messages_calls ON messages (details ->> '$.call.id') WHERE details ->> '$.call.id' IS NOT NULL;
+
+CREATE TABLE early_call_signals (
+    conversation BLOB NOT NULL,
+    call BLOB NOT NULL,
+    summary TEXT NOT NULL,
+    received INTEGER NOT NULL,
+    PRIMARY KEY (conversation, call)
+) STRICT, WITHOUT ROWID;
+
 INSERT INTO slot_state VALUES (1, 0, 0);
 
 INSERT INTO message_text (message_text, rank) VALUES ('secure-delete', 1);
