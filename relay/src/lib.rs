@@ -1,7 +1,7 @@
 //! The Posthouse relay: the server of one domain. It stores and forwards encrypted messages that it
 //! cannot read.
 //!
-//! This crate is the program. [`server`] starts and stops a relay, and [`cli`] is its entry. The rest is in five
+//! This crate is the program. [`server`] starts and stops a relay, and [`cli`] is its entry. The rest is in six
 //! crates, each of which uses only those before it:
 //!
 //! | crate | content |
@@ -9,6 +9,7 @@
 //! | [`rules`] | pure decisions, without I/O |
 //! | [`store`] | everything that must survive a restart |
 //! | [`config`] | the configuration, and the relay's [`identity`] |
+//! | [`turn`] | the TURN server, which forwards the media of calls |
 //! | [`posthouse_relay_services`] | the API for clients, rooms, files, and the exchange with other relays |
 //! | [`operator`] | the operator's commands and their API |
 //!
@@ -27,3 +28,4 @@ pub use posthouse_relay_operator as operator;
 pub use posthouse_relay_rules as rules;
 pub use posthouse_relay_services::*;
 pub use posthouse_relay_store as store;
+pub use posthouse_relay_turn as turn;

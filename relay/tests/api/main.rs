@@ -8,6 +8,7 @@ mod accounts;
 mod administration;
 mod alarms;
 mod batches;
+mod calls;
 mod certificates;
 mod chains;
 mod devices;

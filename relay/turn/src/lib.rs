@@ -11,6 +11,8 @@
 #![cfg(target_os = "linux")]
 
 pub mod client;
+#[cfg(any(test, feature = "fuzz"))]
+pub mod fuzz;
 mod listeners;
 pub mod metric_names;
 mod outlets;
@@ -18,6 +20,8 @@ mod packet;
 mod server;
 mod shared;
 pub mod switch;
+#[cfg(any(test, feature = "fuzz"))]
+mod test_bed;
 pub mod ticket;
 
 pub use self::listeners::Listeners;

@@ -19,9 +19,9 @@ use crate::switch::{Transmit, Via};
 /// Maximum number of packets that wait for one stream. A key frame fits.
 const MAX_QUEUED: usize = 128;
 /// Maximum number of streams without an allocation. A further one displaces the oldest.
-pub(crate) const MAX_NEWCOMERS: usize = 512;
+const MAX_NEWCOMERS: usize = 512;
 /// Maximum number of streams without an allocation from one address. A further one is refused.
-pub(crate) const MAX_NEWCOMERS_OF_ADDRESS: usize = 100;
+const MAX_NEWCOMERS_OF_ADDRESS: usize = 100;
 
 /// A UDP socket that reports the local address of each packet, and can send from it.
 pub(crate) struct Datagrams {
@@ -111,5 +111,47 @@ impl Outlets {
     pub(crate) fn close(&self, id: u64) {
         self.establish(id);
         self.streams.lock().queues.remove(&id);
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use std::net::Ipv4Addr;
+
+    use super::*;
+    use crate::switch::Route;
+
+    fn address(number: usize) -> IpAddr {
+        Ipv4Addr::from(u32::try_from(number).unwrap()).into()
+    }
+
+    #[test]
+    fn one_address_has_few_streams_without_an_allocation() {
+        let outlets = Outlets::new(Vec::new());
+        let ids: Vec<u64> = (0..MAX_NEWCOMERS_OF_ADDRESS).map(|_| outlets.open(address(1)).unwrap().0).collect();
+        assert!(outlets.open(address(1)).is_none() && outlets.open(address(2)).is_some());
+        outlets.establish(ids[0]);
+        outlets.close(ids[1]);
+        assert_eq!([(); 3].map(|()| outlets.open(address(1)).is_some()), [true, true, false]);
+    }
+
+    #[test]
+    fn a_new_stream_displaces_the_oldest_without_an_allocation() {
+        let outlets = Outlets::new(Vec::new());
+        let (id, established) = outlets.open(address(0)).unwrap();
+        outlets.establish(id);
+        let queues: Vec<_> = (0..=MAX_NEWCOMERS).map(|number| outlets.open(address(number)).unwrap().1).collect();
+        assert!(queues[0].is_closed() && !queues[1].is_closed() && !established.is_closed());
+    }
+
+    #[test]
+    fn a_full_queue_drops_packets() {
+        let outlets = Outlets::new(Vec::new());
+        let (id, queue) = outlets.open(address(1)).unwrap();
+        let to = Route { remote: SocketAddr::new(address(1), 1), via: Via::Stream(id) };
+        for _ in 0..2 * MAX_QUEUED {
+            outlets.send(Transmit { to, bytes: vec![0; 4] });
+        }
+        assert_eq!(queue.len(), MAX_QUEUED);
     }
 }

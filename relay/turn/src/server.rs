@@ -213,3 +213,132 @@ async fn write_stream(
     }
     Ok(())
 }
+
+#[cfg(test)]
+mod tests {
+    use std::net::Ipv4Addr;
+
+    use posthouse_spec::Millis;
+    use tokio::io::DuplexStream;
+    use tokio::net::UdpSocket;
+    use tokio::time::Instant;
+
+    use super::*;
+    use crate::client::{Client, Command, Event};
+    use crate::switch::Limits;
+    use crate::test_bed::{account, device};
+
+    fn server(listeners: Listeners) -> TurnServer {
+        let switch = SharedSwitch::new(Limits::with_mbit(20, 200), Arc::new(|| Millis(1)));
+        TurnServer::start(switch, listeners, &TaskTracker::new(), &CancellationToken::new()).unwrap()
+    }
+
+    struct StreamClient(DuplexStream, Client);
+
+    impl StreamClient {
+        /// Connects through a pipe of three bytes, which cuts every packet into pieces.
+        fn connect(server: &TurnServer, client: Client) -> Self {
+            let (ours, theirs) = tokio::io::duplex(3);
+            server.serve_stream(theirs, (Ipv4Addr::LOCALHOST, 1).into());
+            Self(ours, client)
+        }
+
+        async fn send(&mut self, command: Command<'_>) {
+            self.0.write_all(&self.1.encode(command).unwrap()).await.unwrap();
+        }
+
+        async fn receive(&mut self) -> Event {
+            let head = self.0.read_u32().await.unwrap().to_be_bytes();
+            let mut rest = vec![0; Client::remaining_length(head)];
+            self.0.read_exact(&mut rest).await.unwrap();
+            self.1.decode(&[&head[..], &rest].concat()).unwrap()
+        }
+
+        async fn ask(&mut self, command: Command<'_>) -> Event {
+            self.send(command).await;
+            self.receive().await
+        }
+
+        async fn allocate(&mut self) -> SocketAddr {
+            assert_eq!(self.ask(Command::Allocate).await, Event::Refused(401));
+            let Event::Allocated(relayed) = self.ask(Command::Allocate).await else { panic!("no allocation") };
+            assert_eq!(self.ask(Command::Permit(relayed)).await, Event::Done);
+            relayed
+        }
+
+        /// Returns the virtual time until the server closes the stream.
+        async fn closing(&mut self) -> Duration {
+            let start = Instant::now();
+            self.0.read_to_end(&mut Vec::new()).await.unwrap();
+            start.elapsed()
+        }
+    }
+
+    fn pair(server: &TurnServer) -> [StreamClient; 2] {
+        let ticket = server.switch.issue(account(1), device(1)).unwrap();
+        [(); 2].map(|()| StreamClient::connect(server, Client::new(&ticket)))
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn a_stream_stays_open_only_while_it_has_an_allocation() {
+        let server = server(Listeners::default());
+        let [mut allocated, mut idle] = pair(&server);
+        allocated.allocate().await;
+        assert!(matches!(idle.ask(Command::Binding).await, Event::Reflected(_)));
+        assert_eq!(idle.closing().await, STREAM_TIMEOUT);
+        sleep(10 * STREAM_TIMEOUT).await;
+        assert_eq!(allocated.ask(Command::Refresh(600)).await, Event::Done);
+        server.switch.revoke(&account(1), None);
+        assert!(allocated.closing().await <= STREAM_TIMEOUT);
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn a_stream_is_cut_into_padded_packets_and_ends_at_an_oversized_one() {
+        let server = server(Listeners::default());
+        let [mut one, mut two] = pair(&server);
+        let (at_one, at_two) = (one.allocate().await, two.allocate().await);
+        assert_eq!(one.ask(Command::Bind(0x4000, at_two)).await, Event::Done);
+        assert_eq!(two.ask(Command::Bind(0x4001, at_one)).await, Event::Done);
+        let lengths = [0, 1, 2, 3, 4, MAX_PACKET - HEAD];
+        for length in lengths {
+            one.send(Command::Channel(0x4000, &vec![9; length])).await;
+        }
+        for length in lengths {
+            assert_eq!(two.receive().await, Event::Channel(0x4001, vec![9; length]));
+        }
+        one.0.write_all(b"\x40\x00\x07\xfd").await.unwrap();
+        assert_eq!(one.closing().await, Duration::ZERO);
+        assert!(!server.switch.has_allocation(&Route { remote: (Ipv4Addr::LOCALHOST, 1).into(), via: Via::Stream(1) }));
+        assert_eq!(two.ask(Command::Refresh(600)).await, Event::Done);
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn a_stream_that_does_not_read_is_closed_and_delays_no_one() {
+        let server = server(Listeners::default());
+        let [mut sender, mut deaf] = pair(&server);
+        let (_, at_deaf, start) = (sender.allocate().await, deaf.allocate().await, Instant::now());
+        for _ in 0..300 {
+            sender.send(Command::Send(at_deaf, b"sound")).await;
+        }
+        assert_eq!((sender.ask(Command::Refresh(600)).await, start.elapsed()), (Event::Done, Duration::ZERO));
+        sleep(2 * STREAM_TIMEOUT).await;
+        assert_eq!(deaf.closing().await, Duration::ZERO);
+    }
+
+    /// Linux would answer from 127.0.0.1, whichever loopback address was asked.
+    #[tokio::test]
+    async fn an_answer_comes_from_the_address_that_was_asked() {
+        let has_ipv6 = std::net::UdpSocket::bind("[::1]:0").is_ok();
+        for everywhere in ["0.0.0.0:0"].into_iter().chain(has_ipv6.then_some("[::]:0")) {
+            let mut listeners = Listeners::default();
+            let asked = SocketAddr::from(([127, 0, 0, 2], listeners.bind(everywhere.parse().unwrap()).unwrap()));
+            let _server = server(listeners);
+            let (socket, mut client) = (UdpSocket::bind("127.0.0.1:0").await.unwrap(), Client::default());
+            socket.send_to(&client.encode(Command::Binding).unwrap(), asked).await.unwrap();
+            let mut answer = [0; 128];
+            let (length, from) = socket.recv_from(&mut answer).await.unwrap();
+            assert_eq!(from, asked);
+            assert_eq!(client.decode(&answer[..length]), Some(Event::Reflected(socket.local_addr().unwrap())));
+        }
+    }
+}

@@ -71,3 +71,19 @@ impl SharedSwitch {
         })
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::test_bed::TestBed;
+
+    #[test]
+    fn a_panic_ends_only_the_client_that_caused_it() {
+        let mut bed = TestBed::new(Limits::with_mbit(20, 200), 1);
+        let ticket = bed.ticket(1);
+        let (culprit, other, now) = (bed.join(&ticket), bed.join(&ticket), bed.now);
+        let shared = SharedSwitch { switch: Arc::new(Mutex::new(bed.switch)), clock: Arc::new(move || now) };
+        assert_eq!(shared.on_behalf_of::<()>(&culprit.route, |_, _| panic!("a bug in a parser")), None);
+        assert!(!shared.has_allocation(&culprit.route) && shared.has_allocation(&other.route));
+    }
+}

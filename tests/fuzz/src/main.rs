@@ -24,6 +24,7 @@ use std::path::Path;
 use std::sync::LazyLock;
 
 use posthouse_media::fuzz as media;
+use posthouse_relay_turn::fuzz as turn;
 use sha2::{Digest as _, Sha256};
 
 /// A target: inputs to begin with, and what is done with each input.
@@ -39,7 +40,8 @@ static TARGET: LazyLock<Target> =
         "video" => Target { seeds: media::videos, run: media::run_file },
         "sound" => Target { seeds: media::sounds, run: media::run_sound },
         "backup" => Target { seeds: backup::seeds, run: backup::run },
-        other => panic!("there is no target `{other}`: use wire, pictures, video, sound or backup"),
+        "turn" => Target { seeds: turn::seeds, run: turn::run },
+        other => panic!("there is no target `{other}`: use wire, pictures, video, sound, backup or turn"),
     });
 
 libfuzzer_sys::fuzz_target!(init: write_seeds(), |input: &[u8]| (TARGET.run)(input));

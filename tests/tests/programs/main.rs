@@ -39,5 +39,6 @@ mod sdk_example;
 mod secrecy;
 mod service_manager;
 mod terminal;
+mod turn;
 mod webhooks;
 mod windows;

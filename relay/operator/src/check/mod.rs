@@ -1,5 +1,6 @@
 //! The command `check`: examines a valid configuration against the machine, that is its files, ports and clock.
 
+mod calls;
 mod cluster;
 mod reach;
 mod storage;
@@ -61,6 +62,7 @@ pub async fn check(loaded: &Loaded, now: Millis) -> Result<String, Problems> {
         ports(&settings, &mut problems);
     }
     notes.extend(obstacles(&settings).await);
+    let calls = Box::pin(calls::check(&settings, running, now, &mut notes)).await;
     let reached = match &settings.acme {
         Some(acme) => challenge_port(&settings, acme.challenge_port(), running, &mut notes).await,
         None => String::new(),
@@ -70,7 +72,7 @@ pub async fn check(loaded: &Loaded, now: Millis) -> Result<String, Problems> {
         None => String::new(),
     };
     if problems.is_empty() {
-        Ok(summary(&settings, running, &notes) + &reached + &store)
+        Ok(summary(&settings, running, &notes) + &calls + &reached + &store)
     } else {
         Err(Problems(problems))
     }

@@ -198,6 +198,12 @@ impl Table {
         });
     }
 
+    /// Returns the number of entries in all maps.
+    #[cfg(test)]
+    pub(super) fn entries(&self) -> usize {
+        self.tickets.len() + self.allocations.len() + self.ports.len() + self.accounts.len()
+    }
+
     fn remove_port(&mut self, port: u16) {
         let Some(allocation) = self.allocations.remove(&port) else { return };
         self.ports.remove(&allocation.route);
