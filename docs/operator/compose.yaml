@@ -15,6 +15,8 @@ services:
       - "443:8443"
       - "6481:6481/tcp"
       - "6481:6481/udp"
+      - "3478:3478/tcp" # calls
+      - "3478:3478/udp"
     volumes:
       - data:/var/lib/posthouse
     healthcheck:

@@ -88,6 +88,11 @@ spec:
             - name: peers-udp
               containerPort: 6481
               protocol: UDP
+            - name: calls-tcp
+              containerPort: 3478
+            - name: calls-udp
+              containerPort: 3478
+              protocol: UDP
           startupProbe:
             httpGet:
               scheme: HTTPS
@@ -162,4 +167,11 @@ spec:
     - name: peers-udp
       port: 6481
       targetPort: peers-udp
+      protocol: UDP
+    - name: calls-tcp
+      port: 3478
+      targetPort: calls-tcp
+    - name: calls-udp
+      port: 3478
+      targetPort: calls-udp
       protocol: UDP

@@ -73,7 +73,8 @@ impl TestRelay {
     }
 
     async fn own_manifest(&self) -> Manifest {
-        let answer = self.web.get(format!("{}/.well-known/posthouse/manifest", self.url)).send().await.unwrap();
+        let answer =
+            self.web.get(format!("{}/.well-known/posthouse/manifest", self.url)).send().await.unwrap();
         Signed::<Manifest>::from_bytes(answer.bytes().await.unwrap()).unwrap().peek().unwrap()
     }
 }
@@ -83,7 +84,8 @@ async fn packets_pass_only_between_holders_of_one_ticket() {
     let relay = TestRelay::start().await;
     let anna = relay.register("anna").await;
     let (ticket, other) = (relay.turn_ticket(&anna).await, relay.turn_ticket(&anna).await);
-    let ((mut one, at_one), (mut two, at_two)) = (Caller::join(&relay, &ticket).await, Caller::join(&relay, &ticket).await);
+    let ((mut one, at_one), (mut two, at_two)) =
+        (Caller::join(&relay, &ticket).await, Caller::join(&relay, &ticket).await);
     let (mut stranger, at_stranger) = Caller::join(&relay, &other).await;
     let plain = std::net::UdpSocket::bind((Ipv4Addr::LOCALHOST, 0)).unwrap();
     plain.set_nonblocking(true).unwrap();
@@ -130,9 +132,11 @@ async fn an_account_gets_thirty_tickets_a_minute() {
 #[tokio::test]
 async fn the_configured_bandwidth_applies() {
     for (account, total) in [(1, 200), (20, 1)] {
-        let limit = |config: &mut Config| (config.calls.mbit_per_account, config.calls.total_mbit) = (account, total);
+        let limit =
+            |config: &mut Config| (config.calls.mbit_per_account, config.calls.total_mbit) = (account, total);
         let relay = TestRelay::start_with(limit).await;
-        let (mut caller, own) = Caller::join(&relay, &relay.turn_ticket(&relay.register("anna").await).await).await;
+        let (mut caller, own) =
+            Caller::join(&relay, &relay.turn_ticket(&relay.register("anna").await).await).await;
         // The clock stands still, so only the burst of one second passes: 125 packets that count as 1000 bytes.
         let mut arrived = 0;
         for _ in 0..150 {
@@ -150,9 +154,11 @@ async fn the_configured_bandwidth_applies() {
 #[tokio::test]
 async fn revoking_shutting_out_and_suspending_end_allocations() {
     let relay = TestRelay::start().await;
-    let (phone, ben, cara) = (relay.register("anna").await, relay.register("ben").await, relay.register("cara").await);
+    let (phone, ben, cara) =
+        (relay.register("anna").await, relay.register("ben").await, relay.register("cara").await);
     let (mut laptop, keys) = another(&phone);
-    let account = grown(append(&relay, &phone.account, &add_device(&phone.account, &phone.device, keys, NOW)).await);
+    let account =
+        grown(append(&relay, &phone.account, &add_device(&phone.account, &phone.device, keys, NOW)).await);
     laptop.token = relay.log_in(&laptop).await.ok()["token"].as_str().unwrap().to_owned();
     let mut callers = Vec::new();
     for user in [&laptop, &phone, &ben, &cara] {
@@ -166,7 +172,9 @@ async fn revoking_shutting_out_and_suspending_end_allocations() {
         found
     };
 
-    append(&relay, &account, &revoke_device(&account, &laptop.device, laptop.device.device_id(), None, NOW)).await.ok();
+    append(&relay, &account, &revoke_device(&account, &laptop.device, laptop.device.device_id(), None, NOW))
+        .await
+        .ok();
     assert_eq!(allocated().await, [false, true, true, true]);
     let shut = json!({ "device": phone.device.device_id(), "shut_out": true });
     relay.local(Method::PATCH, "/accounts/anna/devices", shut).await.unwrap();
@@ -183,7 +191,8 @@ async fn revoking_shutting_out_and_suspending_end_allocations() {
 async fn the_manifest_names_the_server_only_if_it_runs() {
     let relay = TestRelay::start().await;
     let port = TurnUrl::parse(&relay.server.ready().turn[0]).unwrap().port;
-    let named: Vec<String> = relay.own_manifest().await.turn.unwrap().iter().map(ToString::to_string).collect();
+    let named: Vec<String> =
+        relay.own_manifest().await.turn.unwrap().iter().map(ToString::to_string).collect();
     assert_eq!(named, ["udp", "tcp"].map(|transport| format!("turn:127.0.0.1:{port}?transport={transport}")));
 
     let off = TestRelay::start_with(|config| config.calls.enabled = false).await;

@@ -20,11 +20,17 @@ const MAX_CHALLENGE: usize = 72;
 #[must_use]
 pub fn seeds() -> Vec<Vec<u8>> {
     let (_, peers) = scene();
-    let mut commands = vec![Command::Binding, Command::Allocate, Command::Refresh(0), Command::Channel(0x4000, b"media")];
+    let mut commands =
+        vec![Command::Binding, Command::Allocate, Command::Refresh(0), Command::Channel(0x4000, b"media")];
     for Peer { relayed, .. } in &peers {
-        commands.extend([Command::Permit(*relayed), Command::Bind(0x4001, *relayed), Command::Send(*relayed, b"media")]);
+        commands.extend([
+            Command::Permit(*relayed),
+            Command::Bind(0x4001, *relayed),
+            Command::Send(*relayed, b"media"),
+        ]);
     }
-    let packets: Vec<_> = commands.into_iter().filter_map(|command| Client::default().encode(command)).collect();
+    let packets: Vec<_> =
+        commands.into_iter().filter_map(|command| Client::default().encode(command)).collect();
     let firsts = (0..4).flat_map(|sender: u8| [sender, sender | SIGNED]);
     firsts.flat_map(|first| packets.iter().map(move |packet| [&[first][..], &packet[..]].concat())).collect()
 }
@@ -41,7 +47,11 @@ pub fn run(input: &[u8]) {
     if let Some(out) = bed.switch.receive(peers[sender].route, signed.as_deref().unwrap_or(packet), bed.now) {
         let recipient = peers.iter().position(|peer| peer.route == out.to).expect("a known recipient");
         assert!(recipient == sender || sender + recipient == 1, "{sender} has reached {recipient}");
-        assert!(sender != 3 || signed.is_some() || out.bytes.len() <= MAX_CHALLENGE, "{} bytes", out.bytes.len());
+        assert!(
+            sender != 3 || signed.is_some() || out.bytes.len() <= MAX_CHALLENGE,
+            "{} bytes",
+            out.bytes.len()
+        );
         assert!(peers[recipient].client.decode(&out.bytes).is_some(), "the output is malformed");
     }
     for other in (0..3).filter(|other| *other != sender) {
@@ -65,7 +75,8 @@ fn scene() -> (TestBed, [Peer; 4]) {
 fn sign(client: &Client, packet: &[u8]) -> Option<Vec<u8>> {
     let message = packet::parse(packet)?;
     let last = [MessageIntegrity::TYPE, MessageIntegritySha256::TYPE, Fingerprint::TYPE];
-    let attributes: Vec<_> = message.iter_attributes().map(|(_, raw)| raw).filter(|raw| !last.contains(&raw.get_type())).collect();
+    let attributes: Vec<_> =
+        message.iter_attributes().map(|(_, raw)| raw).filter(|raw| !last.contains(&raw.get_type())).collect();
     let attributes: Vec<_> = attributes.iter().map(|raw| raw as &dyn AttributeWrite).collect();
     client.request(message.method(), message.transaction_id(), &attributes)
 }

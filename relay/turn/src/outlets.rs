@@ -128,7 +128,8 @@ mod tests {
     #[test]
     fn one_address_has_few_streams_without_an_allocation() {
         let outlets = Outlets::new(Vec::new());
-        let ids: Vec<u64> = (0..MAX_NEWCOMERS_OF_ADDRESS).map(|_| outlets.open(address(1)).unwrap().0).collect();
+        let ids: Vec<u64> =
+            (0..MAX_NEWCOMERS_OF_ADDRESS).map(|_| outlets.open(address(1)).unwrap().0).collect();
         assert!(outlets.open(address(1)).is_none() && outlets.open(address(2)).is_some());
         outlets.establish(ids[0]);
         outlets.close(ids[1]);
@@ -140,7 +141,8 @@ mod tests {
         let outlets = Outlets::new(Vec::new());
         let (id, established) = outlets.open(address(0)).unwrap();
         outlets.establish(id);
-        let queues: Vec<_> = (0..=MAX_NEWCOMERS).map(|number| outlets.open(address(number)).unwrap().1).collect();
+        let queues: Vec<_> =
+            (0..=MAX_NEWCOMERS).map(|number| outlets.open(address(number)).unwrap().1).collect();
         assert!(queues[0].is_closed() && !queues[1].is_closed() && !established.is_closed());
     }
 

@@ -261,7 +261,9 @@ mod tests {
 
         async fn allocate(&mut self) -> SocketAddr {
             assert_eq!(self.ask(Command::Allocate).await, Event::Refused(401));
-            let Event::Allocated(relayed) = self.ask(Command::Allocate).await else { panic!("no allocation") };
+            let Event::Allocated(relayed) = self.ask(Command::Allocate).await else {
+                panic!("no allocation")
+            };
             assert_eq!(self.ask(Command::Permit(relayed)).await, Event::Done);
             relayed
         }
@@ -308,7 +310,11 @@ mod tests {
         }
         one.0.write_all(b"\x40\x00\x07\xfd").await.unwrap();
         assert_eq!(one.closing().await, Duration::ZERO);
-        assert!(!server.switch.has_allocation(&Route { remote: (Ipv4Addr::LOCALHOST, 1).into(), via: Via::Stream(1) }));
+        assert!(
+            !server
+                .switch
+                .has_allocation(&Route { remote: (Ipv4Addr::LOCALHOST, 1).into(), via: Via::Stream(1) })
+        );
         assert_eq!(two.ask(Command::Refresh(600)).await, Event::Done);
     }
 
@@ -331,14 +337,18 @@ mod tests {
         let has_ipv6 = std::net::UdpSocket::bind("[::1]:0").is_ok();
         for everywhere in ["0.0.0.0:0"].into_iter().chain(has_ipv6.then_some("[::]:0")) {
             let mut listeners = Listeners::default();
-            let asked = SocketAddr::from(([127, 0, 0, 2], listeners.bind(everywhere.parse().unwrap()).unwrap()));
+            let asked =
+                SocketAddr::from(([127, 0, 0, 2], listeners.bind(everywhere.parse().unwrap()).unwrap()));
             let _server = server(listeners);
             let (socket, mut client) = (UdpSocket::bind("127.0.0.1:0").await.unwrap(), Client::default());
             socket.send_to(&client.encode(Command::Binding).unwrap(), asked).await.unwrap();
             let mut answer = [0; 128];
             let (length, from) = socket.recv_from(&mut answer).await.unwrap();
             assert_eq!(from, asked);
-            assert_eq!(client.decode(&answer[..length]), Some(Event::Reflected(socket.local_addr().unwrap())));
+            assert_eq!(
+                client.decode(&answer[..length]),
+                Some(Event::Reflected(socket.local_addr().unwrap()))
+            );
         }
     }
 }

@@ -35,7 +35,12 @@ async fn ticket(web: &reqwest::Client, url: &str, user: &LoadClient) -> Result<T
 }
 
 /// Lets two of coturn's clients send five packets to each other. Returns whether all have arrived, and the output.
-async fn call(uclient: &Path, url: &TurnUrl, ticket: &TicketResponse, options: &[&str]) -> Result<(bool, String)> {
+async fn call(
+    uclient: &Path,
+    url: &TurnUrl,
+    ticket: &TicketResponse,
+    options: &[&str],
+) -> Result<(bool, String)> {
     let transport: &[&str] = match url.transport {
         TurnTransport::Udp => &[],
         TurnTransport::Tcp => &["-t"],
@@ -73,7 +78,8 @@ async fn a_third_party_client_calls_over_udp_and_tcp() -> Result<()> {
     call_each(&uclient, &urls, &ticket).await?;
     relay.until_metric("posthouse_turn_bytes_total", "", |bytes| bytes >= 40_040.0).await?;
 
-    let (has_arrived, said) = call(&uclient, &urls[0], &TicketResponse { password: "guess".into(), ..ticket }, &[]).await?;
+    let (has_arrived, said) =
+        call(&uclient, &urls[0], &TicketResponse { password: "guess".into(), ..ticket }, &[]).await?;
     ensure!(!has_arrived && said.contains("Cannot complete Allocation"), "{said}");
     relay.until_metric("posthouse_turn_refusals_total", "401", |count| count > 0.0).await
 }
@@ -92,15 +98,23 @@ async fn the_https_port_also_carries_turn_even_if_the_other_port_is_taken() -> R
         fs::write(&path, pem)?;
         relay.set_variable(&format!("POSTHOUSE_HTTP_{name}"), &path.display().to_string());
     }
-    let (url, taken) = (relay.http_url().replace("http:", "https:"), TcpListener::bind((Ipv4Addr::LOCALHOST, 0))?);
+    let (url, taken) =
+        (relay.http_url().replace("http:", "https:"), TcpListener::bind((Ipv4Addr::LOCALHOST, 0))?);
     relay.set_variable("POSTHOUSE_PUBLIC_URL", &url);
     relay.set_variable("POSTHOUSE_CALLS_LISTEN", &taken.local_addr()?.to_string());
     relay.restart().await?;
     relay.until_logged(0, &["cannot listen for calls"]).await?;
 
-    let tls = TurnUrl { host: "127.0.0.1".into(), port: relay.client_proxy().address().port(), transport: TurnTransport::Tls };
+    let tls = TurnUrl {
+        host: "127.0.0.1".into(),
+        port: relay.client_proxy().address().port(),
+        transport: TurnTransport::Tls,
+    };
     let checked = relay.admin(&["check"]).await?;
-    ensure!(checked.contains(&format!("calls         {tls}")) && checked.contains("has no port for calls"), "{checked}");
+    ensure!(
+        checked.contains(&format!("calls         {tls}")) && checked.contains("has no port for calls"),
+        "{checked}"
+    );
     let trusted = reqwest::Certificate::from_pem(pair.cert.pem().as_bytes())?;
     let web = reqwest::Client::builder().add_root_certificate(trusted).build()?;
     call_each(&uclient, &[tls], &ticket(&web, &url, &anna).await?).await
@@ -156,7 +170,10 @@ async fn a_restart_keeps_a_free_port_and_so_the_manifest() -> Result<()> {
     let before = api(relay).await?;
     ensure!(urls(&before)?.len() == 2);
     relay.restart().await?;
-    ensure!(api(relay).await?.manifest().seq == before.manifest().seq, "the relay has signed another manifest");
+    ensure!(
+        api(relay).await?.manifest().seq == before.manifest().seq,
+        "the relay has signed another manifest"
+    );
     Ok(())
 }
 

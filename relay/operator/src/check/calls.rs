@@ -19,7 +19,12 @@ use tokio::time::timeout;
 const TIMEOUT: Duration = Duration::from_secs(3);
 
 /// Returns a line for the summary.
-pub(super) async fn check(settings: &Settings, running: bool, now: Millis, notes: &mut Vec<Problem>) -> String {
+pub(super) async fn check(
+    settings: &Settings,
+    running: bool,
+    now: Millis,
+    notes: &mut Vec<Problem>,
+) -> String {
     let summary = match &settings.calls.server {
         CallServer::Off => "no TURN server (calls.enabled is false)".to_owned(),
         CallServer::Unavailable(why) => format!("no TURN server, because {why}; see calls.turn_urls"),
@@ -56,7 +61,9 @@ fn try_port(address: SocketAddr) -> Option<Problem> {
 
 /// Tries each URL without TLS. With a ticket it opens an allocation, and otherwise it only asks for an answer.
 async fn try_urls(urls: &[String], ticket: Option<&TurnTicket>, notes: &mut Vec<Problem>) -> String {
-    for url in urls.iter().filter_map(|url| TurnUrl::parse(url)).filter(|url| url.transport != TurnTransport::Tls) {
+    for url in
+        urls.iter().filter_map(|url| TurnUrl::parse(url)).filter(|url| url.transport != TurnTransport::Tls)
+    {
         match try_url(&url, ticket).await {
             Ok(Event::Reflected(_) | Event::Allocated(_)) => {}
             Ok(Event::Refused(401)) => notes.push(Problem::new(
@@ -97,7 +104,11 @@ async fn try_url(url: &TurnUrl, ticket: Option<&TurnTicket>) -> io::Result<Event
     result
 }
 
-async fn try_address(address: SocketAddr, transport: TurnTransport, ticket: Option<&TurnTicket>) -> io::Result<Event> {
+async fn try_address(
+    address: SocketAddr,
+    transport: TurnTransport,
+    ticket: Option<&TurnTicket>,
+) -> io::Result<Event> {
     let mut link = Link::open(address, transport).await?;
     let Some(ticket) = ticket else { return link.ask(&mut Client::default(), Command::Binding).await };
     let mut client = Client::new(ticket);
@@ -120,8 +131,11 @@ impl Link {
         if transport != TurnTransport::Udp {
             return TcpStream::connect(address).await.map(Self::Tcp);
         }
-        let any: SocketAddr =
-            if address.is_ipv4() { (Ipv4Addr::UNSPECIFIED, 0).into() } else { (Ipv6Addr::UNSPECIFIED, 0).into() };
+        let any: SocketAddr = if address.is_ipv4() {
+            (Ipv4Addr::UNSPECIFIED, 0).into()
+        } else {
+            (Ipv6Addr::UNSPECIFIED, 0).into()
+        };
         let socket = UdpSocket::bind(any).await?;
         socket.connect(address).await?;
         Ok(Self::Udp(socket))

@@ -6,9 +6,9 @@ use posthouse_spec::cbor::Text;
 use posthouse_spec::turn::TurnTicket;
 use rand::rngs::StdRng;
 use rand::{RngExt as _, SeedableRng as _};
+use turn_types::AddressFamily;
 use turn_types::attribute::{EvenPort, RequestedAddressFamily, RequestedTransport};
 use turn_types::message::{ALLOCATE, CONNECT};
-use turn_types::AddressFamily;
 use turn_types::stun::prelude::AttributeWrite;
 
 use super::allocation::MAX_CHANNELS;
@@ -62,10 +62,16 @@ fn holders_of_one_ticket_exchange_packets_by_indication_and_by_channel() {
     let mut stream = bed.allocate(stream);
     let (at_udp, at_stream) = (udp.relayed, stream.relayed);
     assert!(at_udp.ip() == LABEL && at_stream.ip() == LABEL && at_udp != at_stream);
-    assert_eq!(bed.deliver(&mut udp, Send(at_stream, b"hello"), &mut stream), Some(Event::Data(at_udp, b"hello".into())));
+    assert_eq!(
+        bed.deliver(&mut udp, Send(at_stream, b"hello"), &mut stream),
+        Some(Event::Data(at_udp, b"hello".into()))
+    );
 
     assert_eq!(bed.ask(&mut udp, Bind(0x4001, at_stream)), Done);
-    assert_eq!(bed.deliver(&mut udp, Channel(0x4001, b""), &mut stream), Some(Event::Data(at_udp, Vec::new())));
+    assert_eq!(
+        bed.deliver(&mut udp, Channel(0x4001, b""), &mut stream),
+        Some(Event::Data(at_udp, Vec::new()))
+    );
     assert_eq!(bed.ask(&mut stream, Bind(0x4002, at_udp)), Done);
     // Only a stream gets padding.
     assert_eq!(bed.send(&mut udp, Channel(0x4001, b"a")).unwrap().bytes, b"\x40\x02\x00\x01a\0\0\0");
@@ -78,9 +84,14 @@ fn nothing_reaches_another_ticket_or_a_real_address() {
     let mut bed = TestBed::new(limits(), 2);
     let ((mut one, mate), (same_account, _), (other_account, _)) = (bed.pair(1), bed.pair(1), bed.pair(2));
     let disguised = SocketAddr::new(mate.route.remote.ip(), mate.relayed.port());
-    for (number, to) in (0x4000..).zip([same_account.relayed, other_account.relayed, mate.route.remote, disguised]) {
+    for (number, to) in
+        (0x4000..).zip([same_account.relayed, other_account.relayed, mate.route.remote, disguised])
+    {
         assert_eq!((bed.ask(&mut one, Permit(to)), bed.ask(&mut one, Bind(number, to))), (Done, Done));
-        assert_eq!((bed.send(&mut one, Send(to, b"x")), bed.send(&mut one, Channel(number, b"x"))), (None, None));
+        assert_eq!(
+            (bed.send(&mut one, Send(to, b"x")), bed.send(&mut one, Channel(number, b"x"))),
+            (None, None)
+        );
     }
     let ticket = bed.ticket(1);
     let mut unallocated = bed.connect(&ticket);
@@ -141,7 +152,8 @@ fn unsupported_requests_get_their_error_codes() {
     let mut bed = TestBed::new(limits(), 8);
     let ticket = bed.ticket(1);
     let mut peer = bed.connect(&ticket);
-    let (udp, tcp) = (RequestedTransport::new(RequestedTransport::UDP), RequestedTransport::new(RequestedTransport::TCP));
+    let (udp, tcp) =
+        (RequestedTransport::new(RequestedTransport::UDP), RequestedTransport::new(RequestedTransport::TCP));
     let mut ask = |method, attributes: &[&dyn AttributeWrite]| {
         let request = peer.client.request(method, 1_u128.into(), attributes).unwrap();
         peer.client.decode(&bed.switch.receive(peer.route, &request, bed.now).unwrap().bytes).unwrap()
@@ -173,7 +185,8 @@ fn a_call_of_seventy_minutes_outlasts_its_ticket_and_its_nonces() {
     let mut stale = Vec::new();
     for minute in 0..=70 {
         // As a browser does, a minute before the permission expires.
-        for (peer, other) in [(&mut one, at_two), (&mut two, at_one)].into_iter().filter(|_| minute % 4 == 0) {
+        for (peer, other) in [(&mut one, at_two), (&mut two, at_one)].into_iter().filter(|_| minute % 4 == 0)
+        {
             for command in [Refresh(600), Bind(0x4000, other)] {
                 if bed.ask(peer, command) != Done {
                     stale.push(minute);
@@ -230,7 +243,8 @@ fn channels_are_limited_and_cannot_be_rebound() {
 #[test]
 fn revocation_ends_the_tickets_and_allocations_of_a_device_or_an_account() {
     let mut bed = TestBed::new(limits(), 13);
-    let tickets = [(1, 1), (1, 2), (2, 1)].map(|(a, d)| bed.switch.issue(account(a), device(d), bed.now).unwrap());
+    let tickets =
+        [(1, 1), (1, 2), (2, 1)].map(|(a, d)| bed.switch.issue(account(a), device(d), bed.now).unwrap());
     let mut pairs = tickets.each_ref().map(|ticket| (bed.join(ticket), bed.join(ticket)));
     for (revoked, expected) in [(Some(device(1)), [false, true, true]), (None, [false, false, true])] {
         bed.switch.revoke(&account(1), revoked.as_ref());
@@ -272,7 +286,10 @@ fn throughput(limits: Limits, offered: &[(u8, u64)]) -> Vec<u64> {
     let mut pairs: Vec<_> = offered.iter().map(|(owner, _)| bed.pair(*owner)).collect();
     let mut arrived = vec![0; offered.len()];
     for (one, two) in &mut pairs {
-        assert_eq!((bed.ask(one, Bind(0x4000, two.relayed)), bed.ask(two, Bind(0x4000, one.relayed))), (Done, Done));
+        assert_eq!(
+            (bed.ask(one, Bind(0x4000, two.relayed)), bed.ask(two, Bind(0x4000, one.relayed))),
+            (Done, Done)
+        );
     }
     for ms in 0..15_000_u64 {
         for (((one, _), (_, rate)), arrived) in pairs.iter_mut().zip(offered).zip(&mut arrived) {
@@ -330,7 +347,10 @@ fn an_address_without_a_ticket_gets_few_answers_over_udp() {
     assert_eq!(answers(&mut bed, &|port| SocketAddr::new(ip, port), udp), 20);
     assert!(matches!(bed.ask(&mut neighbour, Binding), Event::Reflected(_)));
     assert_eq!(answers(&mut bed, &|port| SocketAddr::new(ip, port), Via::Stream(1)), 200);
-    assert_eq!(answers(&mut bed, &|host| (Ipv6Addr::new(0x2001, 0xdb8, 0, 0, 0, 0, 0, host), 1).into(), udp), 100);
+    assert_eq!(
+        answers(&mut bed, &|host| (Ipv6Addr::new(0x2001, 0xdb8, 0, 0, 0, 0, 0, host), 1).into(), udp),
+        100
+    );
 }
 
 #[test]
@@ -366,7 +386,8 @@ fn random_histories_deliver_exactly_what_a_model_predicts() {
             let (now, from, to) = (bed.now.0, rng.random_range(0..all.len()), rng.random_range(0..all.len()));
             let (relayed, route) = (all[to].peer.relayed, all[to].peer.route);
             let is_open = |end: &Modelled| now < end.allocated && now < end.permitted;
-            let expected = (all[from].ticket == all[to].ticket && is_open(&all[from]) && is_open(&all[to])).then_some(route);
+            let expected = (all[from].ticket == all[to].ticket && is_open(&all[from]) && is_open(&all[to]))
+                .then_some(route);
             let one = &mut all[from];
             match rng.random_range(0..200) {
                 0 if rng.random_range(0..4) == 0 => {
@@ -391,7 +412,11 @@ fn random_histories_deliver_exactly_what_a_model_predicts() {
                     }
                 }
                 _ => {
-                    assert_eq!(bed.send(&mut one.peer, Send(relayed, b"x")).map(|out| out.to), expected, "seed {seed}");
+                    assert_eq!(
+                        bed.send(&mut one.peer, Send(relayed, b"x")).map(|out| out.to),
+                        expected,
+                        "seed {seed}"
+                    );
                     delivered[usize::from(expected.is_some())] += 1;
                 }
             }
