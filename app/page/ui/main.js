@@ -6,6 +6,7 @@
  *     web/                   what only the web app has: its start, notifications, updates
  *     screens/               what fills the window
  *     timeline/, composer/   the two halves of an open chat
+ *     call/                  the sound, the pictures and the connections of a call
  *     widgets/               elements that several screens use
  *     state/                 what the screens show, without the DOM
  *     api/, i18n/            the program's methods and events; texts and formats
@@ -14,7 +15,6 @@
 
 import {codeOf} from './api/call-error.js';
 import {call, connect, connectionClosed, on, reportView, restarted, session} from './api/connection.js';
-import {isTransferring} from './api/files.js';
 import {openSocket} from './api/socket.js';
 import {t} from './i18n/texts.js';
 import {followDays} from './lib/days.js';
@@ -23,6 +23,7 @@ import {isWeb} from './lib/form.js';
 import {hideInputMethodKeys} from './lib/input-method.js';
 import {reload} from './lib/reload.js';
 import {accountRail, onAccountKey} from './screens/account-rail.js';
+import {endCalls, showCalls} from './screens/call/calls.js';
 import {showInstead} from './screens/instead.js';
 import {NewsBanner, openWantedNews} from './screens/news-banner.js';
 import {applyLanguage, applySettings} from './screens/settings/apply.js';
@@ -30,7 +31,8 @@ import {Shell} from './screens/shell.js';
 import {isBrowserSupported} from './screens/start-failure.js';
 import {supportThumbs} from './screens/thumbs.js';
 import {followAccount, wordsWanted} from './state/account.js';
-import {addAccount, followAccounts, leavingAccount, leavingRefused} from './state/accounts.js';
+import {addAccount, followAccounts, isBusy, leavingAccount, leavingRefused} from './state/accounts.js';
+import {isInCall} from './state/calls.js';
 import {erasure, takeOutcome} from './state/erasure.js';
 import {errorText} from './state/error-text.js';
 import {forgetInvitation, invitationIn, keepInvitation, keptInvitation} from './state/invitation.js';
@@ -94,6 +96,7 @@ async function showChats() {
   followRequesters();
   shell = new Shell(root);
   shell.chatShown.subscribe(() => newsBanner.review());
+  showCalls();
   hasShownChats = true;
   // Runs after the frame that shows the list.
   requestAnimationFrame(() => setTimeout(() => performance.mark('shown')));
@@ -130,6 +133,8 @@ async function showWords() {
 }
 
 async function onVaultClosed() {
+  // During a call, the browser would ask whether to reload.
+  endCalls();
   if (!isVaultOpen || erasure.isRunning) return;
   // The reload removes all chats from the page's memory.
   if (!isWeb) return reload();
@@ -150,6 +155,7 @@ async function onRestarted() {
 }
 
 function removeChats() {
+  endCalls();
   // This ends a recording.
   shell?.closeChat();
   shell = undefined;
@@ -190,12 +196,14 @@ document.addEventListener('keydown', (event) => shell?.onKey(event));
 for (const type of ['focus', 'blur']) addEventListener(type, () => reportView({focused: document.hasFocus()}));
 // A new address of the program differs only in its fragment, for which the browser loads nothing.
 addEventListener('hashchange', () => location.hash && reload());
-addEventListener('beforeunload', (event) => isTransferring() && event.preventDefault());
+addEventListener('beforeunload', (event) => isBusy() && event.preventDefault());
 addEventListener('pagehide', storeUnsent);
+addEventListener('pagehide', endCalls);
 document.addEventListener('keydown', onAccountKey);
 leavingAccount.subscribe(storeUnsent);
+leavingAccount.subscribe(endCalls);
 wordsWanted.subscribe(showWords);
-leavingRefused.subscribe(() => toast(t('draft.busy')));
+leavingRefused.subscribe(() => toast(t(isInCall() ? 'call.busy' : 'draft.busy')));
 // Otherwise the browser opens a file that is dropped beside the chat.
 for (const type of /** @type {const} */ (['dragover', 'drop'])) {
   addEventListener(type, (event) => {
@@ -213,7 +221,7 @@ restarted.subscribe(() => onRestarted().catch(() => undefined));
 on('vault-opened', () => !isVaultOpen && document.documentElement.dataset.ready && showPhase());
 on('notice', ({code, detail}) => SHOWN_NOTICES.includes(code) && toast(detail));
 on('close-window', () => {
-  if (isTransferring()) return;
+  if (isBusy()) return;
   storeUnsent();
   setTimeout(() => close(), CLOSE_DELAY);
 });

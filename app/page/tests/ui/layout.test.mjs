@@ -13,6 +13,7 @@ const LAYERS = [
   ['api', 'i18n'],
   ['state'],
   ['widgets'],
+  ['call'],
   ['timeline', 'composer'],
   ['screens'],
   ['web'],

@@ -67,6 +67,8 @@ const LAST_CALLS = 3000;
 
 /** Methods that would have their effect twice if they were repeated, beside the steps of the first run. */
 const UNREPEATABLE = [
+  'call_join',
+  'call_start',
   'desktop.add_account',
   'desktop.delete_account',
   'desktop.import',

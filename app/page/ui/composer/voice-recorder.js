@@ -6,6 +6,7 @@
 import {formatDuration} from '../i18n/format.js';
 import {t} from '../i18n/texts.js';
 import {classes, focused, h} from '../lib/dom.js';
+import {inCallChanged, isInCall} from '../state/calls.js';
 import {loudness, playable, wavHeader, wavSamples} from '../state/recording.js';
 import {iconButton, singleClick} from '../widgets/controls.js';
 import {icon} from '../widgets/icons.js';
@@ -74,6 +75,9 @@ export class VoiceRecorder {
       this.#audio.addEventListener(type, () => this.#draw());
     addEventListener('keydown', (event) => this.#onKey(event), {capture: true, signal: this.#closed.signal});
     addEventListener('beforeunload', (event) => this.#onLeaving(event), {signal: this.#closed.signal});
+    // The call would be recorded.
+    const unsubscribe = inCallChanged.subscribe(() => this.#live && this.#stop());
+    this.#closed.signal.addEventListener('abort', unsubscribe);
   }
 
   /** Not on Send: a key that is typed by chance must not send what the user has put aside. */
@@ -83,6 +87,7 @@ export class VoiceRecorder {
 
   async start() {
     if (this.#isOpening) return;
+    if (isInCall()) return toast(t('call.busy'));
     this.#isOpening = true;
     // The microphone would record it.
     for (const audio of document.querySelectorAll('audio')) audio.pause();
@@ -94,7 +99,7 @@ export class VoiceRecorder {
     );
     this.#isOpening = false;
     if (!microphone) return;
-    if (this.#closed.signal.aborted || this.#draft.files.recording) return microphone.close();
+    if (this.#closed.signal.aborted || this.#draft.files.recording || isInCall()) return microphone.close();
     this.#levels = new Array(BARS).fill(0);
     this.#seconds = 0;
     const {file} = this.#draft.update(

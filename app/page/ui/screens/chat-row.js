@@ -6,8 +6,9 @@
 
 import {formatShort} from '../i18n/format.js';
 import {t} from '../i18n/texts.js';
-import {h} from '../lib/dom.js';
+import {classes, h} from '../lib/dom.js';
 import {chats, drafts} from '../state/account.js';
+import {callLine} from '../state/call-texts.js';
 import {lastMessageLine, typingText} from '../state/chat-texts.js';
 import {isMuted, isUnread, mentionCount} from '../state/chats.js';
 import {requesterOf} from '../state/requesters.js';
@@ -86,6 +87,9 @@ function preview(chat) {
   const draft = drafts.summary(chat.key);
   if (draft) return [h('span.draft', {}, t('chats.draft')), ' ', draft];
   const {sender, text} = lastMessageLine(chat, chats);
+  const call = chat.last && !chat.last_reaction && callLine(chat.last);
+  if (call)
+    return h('span.call-mark', {class: classes({missed: call.isMissed})}, icon(call.isVideo ? 'video' : 'phone'), text);
   return [sender && byline(sender), text];
 }
 

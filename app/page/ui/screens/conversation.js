@@ -17,6 +17,7 @@ import {isUnderPanel} from '../lib/sight.js';
 import {withShortcut} from '../lib/touch.js';
 import {chats, drafts, isOnline, onlineChanged} from '../state/account.js';
 import {accountsChanged, unreadElsewhere} from '../state/accounts.js';
+import {inCallChanged} from '../state/calls.js';
 import {subtitleOf, warningOf} from '../state/chat-texts.js';
 import {needsAttention} from '../state/chats.js';
 import {gist} from '../state/messages.js';
@@ -30,6 +31,7 @@ import {iconButton, plainButton} from '../widgets/controls.js';
 import {CountButton} from '../widgets/count-button.js';
 import {nameElement} from '../widgets/name.js';
 import {attempt, toast} from '../widgets/toast.js';
+import {ChatCalls} from './call/in-chat.js';
 import {applicantBar} from './details/applicants.js';
 import {followQuestions} from './details/moves.js';
 import {importDropped, isNamedLikeExport} from './import/drop.js';
@@ -60,6 +62,7 @@ export class Conversation {
   #isClosed = false;
   #host;
   #title;
+  #calls;
   #pinned;
   #selectionBar;
   /** @type {MessageList} */
@@ -78,9 +81,11 @@ export class Conversation {
     this.chat = chat;
     this.#host = host;
     this.#title = plainButton('title', () => host.toggleDetails(chat), {'aria-description': t('details')});
+    this.#calls = new ChatCalls(chat);
     const header = h('header.head', {}, [
       this.#back.element,
       h('h1', {}, this.#title),
+      this.#calls.buttons,
       iconButton('search', t('search.here'), () => host.search(chat), {
         title: withShortcut(t('search.here'), formatKeys('Ctrl+F')),
       }),
@@ -116,6 +121,7 @@ export class Conversation {
     const dropHint = h('div.drop', {'aria-hidden': 'true'}, t('drop'));
     this.element.append(header, this.#pinned.element, this.#warning, this.#list.element, this.#awaiting);
     this.element.append(this.#selectionBar.element, this.#readOnly, this.#composer.element, dropHint);
+    header.after(this.#calls.banner);
     const questions = h('div');
     const leavers = h('p.leavers', {role: 'status', hidden: true});
     this.#awaiting.after(leavers);
@@ -127,6 +133,7 @@ export class Conversation {
       accountsChanged.subscribe(() => this.#renderHeader()),
       dayChanged.subscribe(() => this.#renderHeader()),
       onlineChanged.subscribe(() => this.#renderHeader()),
+      inCallChanged.subscribe(() => this.#calls.render()),
       // A thread may be closed before its message is sent.
       drafts.settled.subscribe(({outgoing}) => outgoing.draft.isShown || this.#onChanged()),
       on('message', (message) => this.#announce(message)),
@@ -209,6 +216,7 @@ export class Conversation {
     fill(this.#title, avatar(chat.key, chat.shown.name), h('span.names', {}, name, subtitle));
     const others = chats.unreadCount - Number(needsAttention(chat)) + unreadElsewhere();
     this.#back.update(t('chats'), others, 'chats.unread.chats');
+    this.#calls.render();
     const warning = warningOf(chat);
     this.#warning.hidden = !warning;
     this.#warning.textContent = warning;
@@ -223,7 +231,7 @@ export class Conversation {
 
   /** @param {MessageView} message */
   #announce(message) {
-    if (message.chat !== this.chat.key || message.direction !== 'in') return;
+    if (message.chat !== this.chat.key || message.direction !== 'in' || message.content === 'call') return;
     announce(`${nameText(senderOf(message))}: ${gist(message)}`);
   }
 }

@@ -4,14 +4,13 @@
 /** @import {Shell} from './shell.js' */
 
 import {call, on, session} from '../api/connection.js';
-import {isTransferring} from '../api/files.js';
 import {t} from '../i18n/texts.js';
 import {announce, h} from '../lib/dom.js';
 import {onSwipe} from '../lib/gestures.js';
 import {uncovered} from '../lib/sight.js';
 import {isTouch} from '../lib/touch.js';
 import {chats} from '../state/account.js';
-import {accountTitle, accounts, showAccount} from '../state/accounts.js';
+import {accountTitle, accounts, isBusy, showAccount} from '../state/accounts.js';
 import {iconButton, plainButton} from '../widgets/controls.js';
 
 /** Time for which a banner is shown, milliseconds. */
@@ -101,7 +100,7 @@ export class NewsBanner {
     if (shell && profile === session.profile) return openTarget(shell, {profile, kind, chat, message});
     // The key of a direct chat names a person, so it is not stored outside the vault. The message leads to it.
     const target = {profile, kind, chat: chat.includes('@') ? '' : chat, message};
-    if (!isTransferring()) sessionStorage.setItem(WANTED, JSON.stringify(target));
+    if (!isBusy()) sessionStorage.setItem(WANTED, JSON.stringify(target));
     await showAccount(profile);
   }
 }

@@ -4,6 +4,7 @@ import {codeOf} from '../api/call-error.js';
 import {call, on} from '../api/connection.js';
 import {draftApi} from '../api/drafts.js';
 import {Signal} from '../lib/signal.js';
+import {callsChanged} from './calls.js';
 import {ChatStore} from './chats.js';
 import {DraftStore} from './drafts.js';
 
@@ -44,6 +45,10 @@ export async function followAccount() {
   on('chats-changed', (event) => chats.onChanged(event));
   on('applicant', ({room}) => chats.invalidate(room));
   on('change', ({room}) => chats.invalidate(room));
+  on('call-updated', ({chat}) => chats.invalidate(chat));
+  on('call-merged', () => chats.invalidate());
+  // The list shows whether the call of a chat is still running.
+  callsChanged.subscribe(() => chats.changed.emit());
   on('marked', ({message}) => chats.invalidate(message.room));
   on('notice', ({code}) => code === 'events-missed' && chats.invalidate());
   for (const type of WIDE_CHANGES) on(type, () => chats.invalidate());

@@ -7,6 +7,7 @@ import {isTransferring} from '../api/files.js';
 import {t} from '../i18n/texts.js';
 import {reload} from '../lib/reload.js';
 import {Signal} from '../lib/signal.js';
+import {isInCall} from './calls.js';
 import {erasure} from './erasure.js';
 
 /**
@@ -17,8 +18,11 @@ export const accounts = [];
 export const accountsChanged = new Signal();
 /** Fires before the page leaves its account. The calls that listeners make are answered first. */
 export const leavingAccount = new Signal();
-/** Fires if the shown account stays, because a file is on its way. */
+/** Fires if the shown account stays, because the page is busy. */
 export const leavingRefused = new Signal();
+
+/** Returns whether a reload would interrupt a call, or a file that is on its way. */
+export const isBusy = () => isInCall() || isTransferring();
 
 /** @param {AccountSummary} account */
 export const isShown = ({profile}) => profile === session.profile;
@@ -43,7 +47,7 @@ export function followAccounts() {
 /** @param {string} profile */
 export async function showAccount(profile) {
   if (profile === session.profile) return;
-  if (isTransferring()) return leavingRefused.emit();
+  if (isBusy()) return leavingRefused.emit();
   await answersTo(() => leavingAccount.emit());
   chooseProfile(profile);
   reload();
@@ -51,6 +55,7 @@ export async function showAccount(profile) {
 
 /** Shows the first run of another account. One that was begun earlier goes on. */
 export async function addAccount() {
+  if (isBusy()) return leavingRefused.emit();
   const begun = accounts.find(({phase, replaces}) => phase === 'new' && !replaces);
   await showAccount((begun ?? (await call('desktop.add_account'))).profile);
 }

@@ -6,6 +6,7 @@
 
 import {DAY, formatDateTime, formatDuration, formatShort, formatTime, isSameDay} from '../i18n/format.js';
 import {t} from '../i18n/texts.js';
+import {callText} from './call-texts.js';
 import {eventText} from './event-text.js';
 import {nameText, senderOf} from './names.js';
 
@@ -73,6 +74,7 @@ export function lastMessageLine({last, last_reaction, kind, is_self}, people) {
   if (!last) return {text: ''};
   if (last.content === 'event') return {text: eventText(last, people)};
   const text = summaryOf(last);
+  if (last.content === 'call') return {text};
   if (last.direction === 'out' && !is_self) return {text: t('chats.you') + text};
   return kind === 'direct' ? {text} : {sender: nameText(senderOf(last)), text};
 }
@@ -81,7 +83,9 @@ export function lastMessageLine({last, last_reaction, kind, is_self}, people) {
  * Returns a message as one line.
  * @param {MessageView} message
  */
-export function summaryOf({content, text, plain, moderated, files = []}) {
+export function summaryOf(message) {
+  const {content, text, plain, moderated, files = []} = message;
+  if (content === 'call') return callText(message) ?? '';
   if (content === 'deleted') return t(moderated ? 'message.moderated' : 'message.deleted');
   if (content === 'undecryptable') return t('message.unreadable');
   return [files.length > 0 && fileText(files[0]), (plain ?? text)?.trim().split('\n')[0]].filter(Boolean).join(' · ');

@@ -144,6 +144,11 @@ export class ChatStore {
     return person?.shown ?? plainName(alias ?? person?.alias ?? t('people.unknown'));
   }
 
+  /** @param {string} account */
+  aliasOf(account) {
+    return this.#people.get(account)?.alias;
+  }
+
   /** @param {Chat} chat */
   typingIn(chat) {
     return this.#typists.namesIn(chat.rooms);

@@ -8,14 +8,16 @@ import {isInvited} from './relay-reasons.js';
 
 /** Faults of a program or of the protocol. The user can only report them, so their text keeps the program's words. */
 const INTERNAL = `
-  bad-parameters bad-web-app chain-conflict conflict desktop internal invalid-commit invalid-signature malformed
-  no-home no-ticket no-vault no-words not-live not-registered not-sealed number-gap number-reused room-failed
-  runtime socket stale-epoch unknown-method usage vault-file vault-not-encrypted vault-sql
+  bad-call-id bad-parameters bad-web-app call-bad-signal chain-conflict conflict desktop internal invalid-commit
+  invalid-signature malformed no-home no-ticket no-vault no-words not-live not-registered not-sealed number-gap
+  number-reused room-failed runtime socket stale-epoch unknown-method usage vault-file vault-not-encrypted vault-sql
 `;
 
 /** @type {Partial<Record<Key, string[]>>} */
 const CODES_OF_TEXT = {
   'address.bad': ['bad-name'],
+  'call.end.ended': ['call-ended'],
+  'call.end.full': ['call-full'],
   'contact-link.bad': ['bad-contact-link'],
   'draft.gone': ['upload-gone'],
   'error.account-changed': ['account-changed'],
@@ -29,6 +31,9 @@ const CODES_OF_TEXT = {
   'error.banned': ['banned-from-room'],
   'error.blocked': ['blocked'],
   'error.busy': ['busy', 'rate-limited', 'shutting-down', 'sync-running', 'waiting'],
+  'error.call-offline': ['call-offline'],
+  'error.call-refused': ['call-refused'],
+  'error.call-too-large': ['call-too-large'],
   'error.clock': ['clock-skew'],
   'error.closed': ['registration-closed'],
   'error.code': ['bad-code', 'nobody-waits', 'wrong-code'],

@@ -4,6 +4,7 @@
 
 import {formatTime, isSameDay} from '../i18n/format.js';
 import {t} from '../i18n/texts.js';
+import {callText} from './call-texts.js';
 import {nameText, plainName, senderOf} from './names.js';
 
 /** Maximum pause between messages of one sender that are shown as one block, milliseconds. */
@@ -60,8 +61,10 @@ export function tally(message, people, ownAccount) {
  * Returns what a message says, without markup and spoilers, and the names of its files.
  * @param {MessageView} message
  */
-export function gist({deleted, plain, text, files = []}) {
+export function gist(message) {
+  const {deleted, content, plain, text, files = []} = message;
   if (deleted) return t('message.deleted');
+  if (content === 'call') return callText(message) ?? '';
   return [plain ?? text, ...files.map(({voice, name}) => (voice ? t('file.voice') : name))].filter(Boolean).join(', ');
 }
 

@@ -16,6 +16,7 @@ import {isInSight, uncovered} from '../lib/sight.js';
 import {debounce} from '../lib/timing.js';
 import {chats, groupMoved} from '../state/account.js';
 import {foldArrivals} from '../state/arrivals.js';
+import {callOf, callsChanged} from '../state/calls.js';
 import {allows, mentionCount} from '../state/chats.js';
 import {onceOpened} from '../state/files.js';
 import {grouping} from '../state/messages.js';
@@ -173,6 +174,9 @@ export class MessageList {
       on('room-changed', refreshRoom),
       on('change', refreshRoom),
       on('marked', this.refresh),
+      on('call-updated', refreshRoom),
+      on('call-merged', this.refresh),
+      callsChanged.subscribe(() => this.#isPlaced && this.#renderInPlace()),
       on('disappeared', this.refresh),
       onceOpened.subscribe(this.refresh),
       groupMoved.subscribe(this.refresh),
@@ -242,7 +246,8 @@ export class MessageList {
       key: (message) => String(message.local),
       signature: (message, index) => {
         const place = placeOf(index);
-        return JSON.stringify([place, place.isNewDay && formatDay(message.time), {...message, unread: false}]);
+        const day = place.isNewDay && formatDay(message.time);
+        return JSON.stringify([place, day, {...message, unread: false}, callOf(message)?.state]);
       },
       render: (message, index) => messageElement(message, placeOf(index), this.#actions),
     });

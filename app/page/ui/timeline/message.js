@@ -22,6 +22,7 @@ import {icon} from '../widgets/icons.js';
 import {previewCard} from '../widgets/link-preview.js';
 import {nameElement} from '../widgets/name.js';
 import {attachments} from './attachments.js';
+import {callElement} from './call-line.js';
 import {messageText} from './message-text.js';
 
 /** @type {Record<Progress, IconName>} */
@@ -138,13 +139,14 @@ function senderButton(message, actions) {
  */
 function content(message, {threadStart}, actions) {
   const retry = () => linkButton(t('message.retry'), () => actions.retry(message));
+  const time = meta(message, actions);
   return [
     passedOnMark(message),
     message.forwarded && h('span.forwarded', {}, icon('forward'), t('message.forwarded')),
     message.answers?.message?.local !== threadStart && quote(message, actions),
     !message.deleted && attachments(message),
     message.preview && previewCard(message.preview),
-    messageText(message, meta(message, actions), actions),
+    callElement(message, time) ?? messageText(message, time, actions),
     Boolean(message.files?.length) && h('progress.transfer', {'hidden': true, 'max': 1, 'aria-label': t('transfer')}),
     reactions(message, actions),
     repliesButton(message, actions),

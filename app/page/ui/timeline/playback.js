@@ -166,12 +166,13 @@ class Playback {
 }
 
 /**
- * Pauses all but the player that has started. The viewer and the recorder have their own.
+ * Pauses all but the player that has started. The viewer and the recorder have their own. A call is no player.
  * @param {Event} event
  */
 function pauseOthers({target}) {
+  if (target instanceof HTMLMediaElement && target.srcObject) return;
   for (const tag of /** @type {const} */ (['audio', 'video']))
-    for (const player of document.querySelectorAll(tag)) if (player !== target) player.pause();
+    for (const player of document.querySelectorAll(tag)) if (player !== target && !player.srcObject) player.pause();
 }
 
 /**

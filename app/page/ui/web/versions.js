@@ -1,12 +1,11 @@
 /** Installs the service worker, which keeps the files of the app, and offers its later versions. */
 
-import {isTransferring} from '../api/files.js';
 import {t} from '../i18n/texts.js';
 import {reload} from '../lib/reload.js';
 import {scriptUrl} from '../lib/script-url.js';
 import {isOwnWorker} from '../lib/site.js';
 import {showInstead} from '../screens/instead.js';
-import {leavingRefused} from '../state/accounts.js';
+import {isBusy, leavingRefused} from '../state/accounts.js';
 import {toast} from '../widgets/toast.js';
 import {storeUnsent} from './leaving.js';
 import {retryButton} from './refusals.js';
@@ -73,7 +72,7 @@ export async function followUpdates(moved) {
 
 /** @param {ServiceWorkerRegistration} registration */
 async function update(registration) {
-  if (isTransferring()) return leavingRefused.emit();
+  if (isBusy()) return leavingRefused.emit();
   await storeUnsent();
   if (!registration.waiting) return reload();
   navigator.serviceWorker.addEventListener('controllerchange', reload);

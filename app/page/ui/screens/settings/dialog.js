@@ -16,6 +16,7 @@ import {attempt} from '../../widgets/toast.js';
 import {privacyPage, profilePage} from './account.js';
 import {accountsPage} from './accounts.js';
 import {backupPage} from './backup.js';
+import {callsPage} from './calls.js';
 import {devicesPage} from './devices.js';
 import {importsPage} from './imports.js';
 import {aboutPage, appearancePage, keysPage, notificationsPage} from './program.js';
@@ -28,6 +29,7 @@ const PAGES = [
   {title: 'devices', icon: 'device', render: devicesPage},
   {title: 'privacy', icon: 'lock', render: privacyPage},
   {title: 'notifications', icon: 'bell', render: notificationsPage},
+  {title: 'calls', icon: 'phone', render: callsPage},
   {title: 'appearance', icon: 'eye', render: appearancePage},
   {title: 'keys', icon: 'keyboard', render: keysPage},
   {title: 'backup', icon: 'download', render: backupPage},

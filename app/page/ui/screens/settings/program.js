@@ -10,6 +10,8 @@ import {h} from '../../lib/dom.js';
 import {isWeb} from '../../lib/form.js';
 import {reload} from '../../lib/reload.js';
 import {me} from '../../state/account.js';
+import {leavingRefused} from '../../state/accounts.js';
+import {isInCall} from '../../state/calls.js';
 import {choice} from '../../widgets/controls.js';
 import {icon} from '../../widgets/icons.js';
 import {attempt, toast} from '../../widgets/toast.js';
@@ -36,6 +38,8 @@ const SHORTCUTS = [
   ['Shift Enter', 'keys.break'],
   ['Ctrl Enter', 'keys.send'],
   ...STYLES.map(({keys, style}) => /** @type {[string, Key]} */ ([keys, `format.${style}`])),
+  ['M', 'keys.microphone'],
+  ['V', 'keys.camera'],
   ['Esc', 'close'],
 ];
 
@@ -78,6 +82,7 @@ export function appearancePage() {
       (text_size) => changeSettings({text_size}),
     ),
     selectRow(t('language'), languages, settings.language, async (language) => {
+      if (isInCall()) return leavingRefused.emit();
       await changeSettings({language});
       reload();
     }),

@@ -1,0 +1,111 @@
+/** What the screens of a call say about the people in it. */
+
+/** @import {ShownName} from '#api' */
+/** @import {CallSession} from '../../call/session.js' */
+/** @import {Peer} from '../../state/calls.js' */
+
+import {formatDuration} from '../../i18n/format.js';
+import {t} from '../../i18n/texts.js';
+import {chats, isOnline, me} from '../../state/account.js';
+import {calls} from '../../state/calls.js';
+import {nameText, plainName} from '../../state/names.js';
+
+/**
+ * A device in a call. `key` is that of its avatar, and `note` says what is wrong with it.
+ * @typedef {object} Participant
+ * @property {string} device It is empty for this one.
+ * @property {string} key
+ * @property {ShownName} name
+ * @property {MediaStreamTrack | null} camera
+ * @property {MediaStreamTrack | null} screen
+ * @property {boolean} isMuted
+ * @property {boolean} isSpeaking
+ * @property {string} note
+ */
+
+/** @param {string} account */
+export const nameOfAccount = (account) =>
+  account === me.account
+    ? plainName(t('call.own-device'))
+    : (calls.names[account] ?? chats.nameOf({account, alias: null}));
+
+/**
+ * @param {CallSession} session
+ * @returns {Participant}
+ */
+export function selfIn({capture, isMuted}) {
+  const {camera} = capture.tracks;
+  const name = plainName(t('you'));
+  return {device: '', key: me.alias, name, camera, screen: null, isMuted, isSpeaking: false, note: ''};
+}
+
+/**
+ * @param {CallSession} session
+ * @returns {Participant[]}
+ */
+export function othersIn(session) {
+  return (session.own?.peers ?? []).map((peer) => {
+    const {device, account} = peer;
+    const link = session.mesh.links.get(device);
+    const status = link?.isConnected ? link.status : null;
+    return {
+      device,
+      key: account === me.account ? me.alias : (chats.aliasOf(account) ?? account),
+      name: nameOfAccount(account),
+      camera: (status?.camera && link?.tracks.camera) || null,
+      screen: (status?.screen && link?.tracks.screen) || null,
+      isMuted: Boolean(status?.muted || status?.paused),
+      isSpeaking: session.speaking.includes(device) && !status?.muted,
+      note: noteOn(peer, session),
+    };
+  });
+}
+
+/**
+ * Says what a call is waiting for. It is empty while the user is connected to somebody.
+ * @param {CallSession} session
+ */
+export function waitingText({own, target, isCalling, connectedAt, mesh}) {
+  if (isCalling) return t('call.calling');
+  if (target.isGroup && own?.peers.length === 0 && isOnline()) return t('call.alone');
+  if (connectedAt === undefined) return t('call.connecting');
+  return [...mesh.links.values()].some((link) => link.isConnected) ? '' : t('call.reconnecting');
+}
+
+/**
+ * Says what a call is waiting for, or how long it has lasted.
+ * @param {CallSession} session
+ */
+export const progressText = (session) =>
+  waitingText(session) || formatDuration((performance.now() - (session.connectedAt ?? 0)) / 1000);
+
+/**
+ * Returns the warnings about a call as a whole.
+ * @param {CallSession} session
+ */
+export function warningsOf({own, troubles, capture}) {
+  const peers = own?.peers ?? [];
+  const nameOf = (/** @type {string} */ device) => {
+    const peer = peers.find((peer) => peer.device === device);
+    return peer && nameText(nameOfAccount(peer.account));
+  };
+  const pairs = troubles.apart.map((pair) => pair.map(nameOf)).filter((names) => names.every(Boolean));
+  return [
+    ...peers.flatMap(({device, problem}) => (problem ? t(`call.problem.${problem}`, {who: nameOf(device)}) : [])),
+    ...pairs.map(([one, other]) => t('call.apart', {one, other})),
+    ...(troubles.isBehind ? [t('call.behind')] : []),
+    ...(capture.tracks.microphone?.muted ? [t('call.microphone.paused')] : []),
+  ];
+}
+
+/**
+ * @param {Peer} peer
+ * @param {CallSession} session
+ */
+function noteOn({device, problem}, {mesh, reached}) {
+  const link = mesh.links.get(device);
+  if (problem) return t('call.unreachable');
+  if (!link?.isConnected) return t(reached.has(device) ? 'call.reconnecting' : 'call.connecting');
+  if (link.status?.paused) return t('call.paused');
+  return link.isPoor ? t('call.poor') : '';
+}
