@@ -1,9 +1,9 @@
 /**
  * Proves that sound and pictures arrive in a call. Counters cannot: a muted track sends packets too.
  *
- * Each person has a number from 0 to 7, which gives their microphone a tone, and their camera and screen a colour with a
- * blinking corner. The probe reads what the elements of the receiving page really play. It imports nothing, so any test
- * with a Playwright page can use it.
+ * Each person has a number from 0 to 7, which gives their microphone a tone, and their camera and screen a colour with
+ * a blinking corner. The probe reads what the elements of the receiving page really play. It imports nothing, so any
+ * test with a Playwright page can use it.
  */
 
 /** Maximum time until something must be true, milliseconds. A lost link takes several attempts on a busy machine. */
@@ -97,7 +97,8 @@ function inPage(own) {
     let isLit = false;
     const timer = setInterval(() => {
       if (stream.getTracks()[0].readyState === 'ended') clearInterval(timer);
-      pen.fillStyle = (isLit = !isLit) ? '#fff' : '#000';
+      isLit = !isLit;
+      pen.fillStyle = isLit ? '#fff' : '#000';
       pen.fillRect(isScreen ? 290 : 0, 0, 30, 30);
     }, BLINK_TIME);
     return stream;

@@ -251,6 +251,11 @@ async fn a_timeline_shows_formatting_and_threads() -> Result<()> {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+async fn a_call_carries_voice_cameras_and_a_screen() -> Result<()> {
+    run("call.mjs").await
+}
+
+#[tokio::test(flavor = "multi_thread")]
 async fn a_thumb_reaches_everything_on_a_phone() -> Result<()> {
     run_with("touch.mjs", &["a.localhost"]).await
 }
@@ -284,6 +289,32 @@ async fn each_screen_fits_in_webkit() -> Result<()> {
     run_in("webkit", "tour.mjs", &[]).await
 }
 
+/// The longer stories about calls.
+mod calls {
+    use super::*;
+
+    #[tokio::test(flavor = "multi_thread")]
+    #[ignore = "slow: `.ci/run --long calls`"]
+    async fn four_people_talk_until_two_are_shut_out() -> Result<()> {
+        run_with("call-group.mjs", &["a.localhost", "b.localhost", "c.localhost"]).await
+    }
+
+    #[tokio::test(flavor = "multi_thread")]
+    #[ignore = "slow: `.ci/run --long calls`"]
+    async fn each_fault_is_explained_or_overcome() -> Result<()> {
+        run("call-faults.mjs").await
+    }
+
+    #[tokio::test(flavor = "multi_thread")]
+    #[ignore = "needs Firefox: `.ci/run --long calls`"]
+    async fn chromium_talks_to_firefox() -> Result<()> {
+        if tools::require("firefox-esr", "apt-get install firefox-esr")?.is_none() {
+            return Ok(());
+        }
+        run("call-firefox.mjs").await
+    }
+}
+
 /// The web app. It is a build for another target, so it is made beforehand.
 mod web {
     use super::*;
@@ -312,6 +343,7 @@ mod web {
         touch: "touch.mjs" in "phone";
         access: "access.mjs" in "phone";
         accounts: "accounts.mjs" in "phone";
+        call: "call.mjs" in "phone";
         chats: "chats.mjs" in "phone";
         composer: "composer.mjs" in "phone";
         everyday: "everyday.mjs" in "phone";

@@ -27,6 +27,12 @@ export async function take({target, action = 'click', value}) {
     for (const attribute of Object.entries(value)) document.documentElement.setAttribute(...attribute);
     return true;
   }
+  if (action === 'call') {
+    // A narrow window hides this button, and has a menu in its place.
+    const button = document.querySelector('.call-starters > :first-child');
+    button?.click();
+    return Boolean(button);
+  }
   const layer = [...document.querySelectorAll('dialog[open], :popover-open')].at(-1) ?? document;
   const visible = (selector) => [...layer.querySelectorAll(selector)].filter((one) => one.checkVisibility());
   const labelled = async (key) => {

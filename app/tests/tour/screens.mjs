@@ -67,6 +67,8 @@ export const MEMBER = {
   ),
   'privacy': settings('privacy'),
   'notifications': settings('notifications'),
+  'calls': settings('calls'),
+  'test call (Chromium)': settings('calls', 'call.test', see('.test-call video')),
   'appearance': settings('appearance'),
   'keyboard (desktop)': settings('keys'),
   'backup': settings('backup'),
@@ -129,6 +131,11 @@ export const MEMBER = {
   'teams': ['teams.choose', see('.choice with Sales')],
   'list in the directory': ['listing', DIALOG],
   'leave group': ['group.leave', DIALOG],
+  'call menu (phone)': [chat('László'), 'call', MENU],
+  'call (Chromium)': [chat('László'), {action: 'call'}, see('.call video')],
+  'minimised call (Chromium)': [see('.call-bar'), see('.call-line')],
+  'devices of a call (Chromium)': ['call.return', 'call.devices', see('.call-devices')],
+  'ended call (Chromium)': ['.call-bar .refuse', see('.call-line')],
   'dark, right to left': [root({'data-theme': 'dark', 'dir': 'rtl'}), chat('Garden'), see('.poll')],
 };
 
@@ -167,9 +174,13 @@ export const newcomer = ({invitation, openInvitation}) => ({
 
 /** Dialogs that need the web app, a recovery, a move or a failed import, by their module and a part of their line. */
 export const LEFT_OUT = [
-  // The tour opens these two on a phone, but counts on the desktop.
+  // The tour opens these three on a phone, but counts on the desktop.
   ['/composer/composer.js', 'this.#attachButton, sources)'],
   ['/timeline/message-dialogs.js', "t('message.select.text')"],
+  ['/screens/call/in-chat.js', 'openMenu(both'],
+  // These need a caller, or a missing microphone. `call.mjs` and `call-faults.mjs` review them.
+  ['/screens/call/incoming.js', 'showModal(dialog)'],
+  ['/call/phone.js', 'call.start.failed'],
   // This needs more people than the tour has. `full-group.mjs` reviews it.
   ['/widgets/people-list.js', 'openDialog(title'],
   ['/web/share.js', "t('share')"],
