@@ -8,8 +8,9 @@ use turn_types::stun::message::{
 };
 use turn_types::stun::prelude::{AttributeWrite, MessageWrite as _, MessageWriteExt as _};
 
-/// The IP address of all relayed addresses. It is reserved for documentation (RFC 5737), so no host has it.
-pub const LABEL: IpAddr = IpAddr::V4(Ipv4Addr::new(192, 0, 2, 1));
+/// The IP address of all relayed addresses. A browser that may connect directly also sends its checks there, outside of TURN.
+/// So it is the "dummy address" of RFC 7600, which is not valid as a destination. Some networks use the ranges for documentation.
+pub const LABEL: IpAddr = IpAddr::V4(Ipv4Addr::new(192, 0, 0, 8));
 /// Largest packet that the server accepts, bytes.
 pub const MAX_PACKET: usize = 2048;
 /// The realm of all credentials.
