@@ -53,6 +53,21 @@ fn the_longest_receipts_fit_a_slot_and_short_ones_show_no_length() {
 }
 
 #[test]
+fn a_longer_ephemeral_is_padded_to_the_next_size() {
+    let pair = Pair::new(SUITES[0]);
+    let (call, session) = (posthouse_spec::CallId::new([1; 8]), posthouse_spec::CallSession::new([2; 8]));
+    let beacon =
+        EphemeralBody::Call(posthouse_spec::call::CallBeacon { call, session, rings: true, is_new: false });
+    for (body, len) in [(EphemeralBody::Typing(true), 64), (beacon, 128)] {
+        let sealed =
+            pair.alice_room.seal_ephemeral(&pair.alice.keys, &body, &mut rng(3)).expect("it encrypts");
+        let home = "a.example".parse().expect("a domain");
+        let (_, opened) = pair.bob_room.open_ephemeral(&pair.bob.keys, &home, &sealed).expect("it decrypts");
+        assert_eq!((sealed.len(), opened), (len, body));
+    }
+}
+
+#[test]
 fn an_ephemeral_says_whose_it_is_and_leaves_no_gap() {
     for suite in SUITES {
         let mut pair = Pair::new(suite);

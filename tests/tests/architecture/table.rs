@@ -438,6 +438,12 @@ pub(crate) const MODULES: &[Module] = &[
     },
     Module {
         folder: "client",
+        modules: &["calls"],
+        never: &["tokio", "rusqlite", "reqwest", "posthouse_runtime", "crate::clock", "crate::context"],
+        why: "the signalling of calls is a state machine without I/O, which takes the time as an argument",
+    },
+    Module {
+        folder: "client",
         modules: &["model", "text", "error"],
         never: &[
             "rusqlite",

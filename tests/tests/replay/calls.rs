@@ -164,6 +164,7 @@ fn only_a_live_call_of_a_welcome_caller_rings() {
     story(async |world| {
         let (alice, bob) = two_people(world).await;
         world.add_people("sam@a").await;
+        world.wait(2).await;
         call(world, "sam", &bob).await;
         pass(world, 8_000).await;
         assert!(ringing(world).is_empty(), "a stranger rings");

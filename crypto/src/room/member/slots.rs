@@ -32,8 +32,8 @@ const OVERHEAD: usize = NONCE_LEN + 16;
 /// Minimum length of an encrypted slot, bytes. Larger ones have powers of two, so that the length
 /// reveals little about the content.
 const MIN_SLOT: usize = 512;
-/// Length of every encrypted ephemeral, bytes.
-const EPHEMERAL: usize = 64;
+/// Minimum length of an encrypted ephemeral, bytes. Larger ones have powers of two.
+const MIN_EPHEMERAL: usize = 64;
 
 /// Key for the slots of one epoch.
 #[derive(Clone)]
@@ -129,7 +129,7 @@ impl Room {
     ) -> Result<Vec<u8>, RoomError> {
         let leaf = self.own_leaf().ok_or(RoomError::NotMember)?.leaf;
         let key = self.ephemeral_key(keys, leaf)?;
-        seal(&key, &body.to_cbor(), EPHEMERAL, rng)
+        seal(&key, &body.to_cbor(), MIN_EPHEMERAL, rng)
     }
 
     /// Decrypts an ephemeral of the current epoch that a relay sent. The sender is the member whose
@@ -169,8 +169,14 @@ impl Room {
     }
 }
 
-/// Encrypts `content`, padded so that the result has `len` bytes.
-fn seal(key: &[u8; 32], content: &[u8], len: usize, rng: &mut impl CryptoRng) -> Result<Vec<u8>, RoomError> {
+/// Encrypts `content`, padded so that the length of the result is a power of two, and at least `min_len`.
+fn seal(
+    key: &[u8; 32],
+    content: &[u8],
+    min_len: usize,
+    rng: &mut impl CryptoRng,
+) -> Result<Vec<u8>, RoomError> {
+    let len = (content.len() + 1 + OVERHEAD).next_power_of_two().max(min_len);
     let mut padded = Zeroizing::new(Vec::with_capacity(len));
     padded.extend_from_slice(content);
     padded.push(0x80);
