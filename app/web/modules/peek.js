@@ -14,7 +14,8 @@ const CHANGED = ['NotReadableError', 'NotFoundError', 'AbortError'];
 const MAX_REMEMBERED = 8192;
 
 /** @typedef {{integrity: string, find(): Promise<Response | undefined>}} ModuleFile The module that fits the glue. */
-/** @typedef {{chat: string, title: string, text: string, is_new: boolean, is_uncounted: boolean}} ChatNews */
+/** @typedef {{is_new: boolean, is_uncounted: boolean, rings: boolean}} ChatState */
+/** @typedef {{chat: string, title: string, text: string} & ChatState} ChatNews */
 /** @typedef {{chats: ChatNews[], settled: string[], is_unexplained: boolean, position: unknown}} News */
 /** @typedef {{position?: unknown, blocks: BlockList}} Memory */
 

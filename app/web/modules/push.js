@@ -13,40 +13,92 @@ const worker = /** @type {ServiceWorkerGlobalScope} */ (/** @type {unknown} */ (
 
 /** Time after a push message at which "New message" is shown instead of waiting any longer, milliseconds. */
 const PEEK_TIME = 8000;
-/** The tag of that notification. */
+/**
+ * Pause between two peeks while a call rings, milliseconds. No push message tells that the call has ended. Each peek
+ * logs in, and the phones of a group may share the limit of one address.
+ */
+const RING_PAUSE = 10_000;
+/** Time after which a call is no longer followed, milliseconds. Chromium ends the answer to a push message after 90 seconds. */
+const MAX_RING_TIME = 70_000;
+/** The tag of "New message". */
 const FALLBACK = 'wake';
 /** The tag of the notification that says that there is nothing new. */
 const NO_NEWS = 'no-news';
 
-/** @typedef {{title: string, body: string, tag: string, data: {profile: string, chat?: string}}} Content */
+/** @typedef {{title: string, body: string, tag: string, data: {profile: string, chat?: string, rings?: boolean}}} Content */
 /** @typedef {{text: string, noNews?: string, unread: number, pushed?: Record<string, number>}} AppNote */
 
 /** Push messages are answered one after the other, so that no message is announced twice. */
-let lastAnswer = Promise.resolve();
+let lastWork = /** @type {Promise<unknown>} */ (Promise.resolve());
+/**
+ * Stands for the push message whose answer follows the ringing calls.
+ * @type {symbol | undefined}
+ */
+let follower;
 
 /**
  * @param {string} profile
  * @param {ModuleFile} moduleFile
  */
-export function answerPush(profile, moduleFile) {
+export async function answerPush(profile, moduleFile) {
+  await look(profile, moduleFile, {isPush: true});
+  const until = Date.now() + MAX_RING_TIME;
+  // The newest push message takes over, because it has the most time left.
+  const own = (follower = Symbol());
+  const isFollowing = async () => follower === own && (await inTurn(ringing)).length > 0;
+  while (await isFollowing()) {
+    if (Date.now() >= until) return inTurn(() => giveUpRinging(profile));
+    await new Promise((resolve) => setTimeout(resolve, RING_PAUSE));
+    if (await isFollowing()) await look(profile, moduleFile, {isPush: false});
+  }
+}
+
+/**
+ * @template Result
+ * @param {() => Promise<Result>} work
+ */
+function inTurn(work) {
+  const result = lastWork.then(work, work);
+  lastWork = result;
+  return result;
+}
+
+/**
+ * Peeks, and shows the result. Only after a push message must something be shown.
+ * @param {string} profile
+ * @param {ModuleFile} moduleFile
+ * @param {{isPush: boolean}} cause
+ */
+function look(profile, moduleFile, {isPush}) {
   const timer = new AbortController();
   /** @type {Promise<never>} */
   const late = new Promise((_, reject) => timer.signal.addEventListener('abort', () => reject(timer.signal.reason)));
   late.catch(() => undefined);
   const timeout = setTimeout(() => timer.abort(new Error('the time is over')), PEEK_TIME);
-  const answer = async () => {
+  return inTurn(async () => {
     const peek = new Peek(profile);
     const outcome = await Promise.race([peek.run(moduleFile, timer.signal), late])
-      .then((news) => showNews(profile, news))
+      .then((news) => showNews(profile, news, isPush))
       .catch((error) => (error instanceof Error ? error : new Error(String(error))));
     clearTimeout(timeout);
-    if (outcome instanceof Error) await showFallback(profile);
+    if (outcome instanceof Error && isPush) await showFallback(profile);
     await setBadge(profile, outcome);
     // An app that is in view closes what it shows itself.
     for (const page of await pages()) page.postMessage({pushed: profile});
     await peek.finish(outcome);
-  };
-  return (lastAnswer = lastAnswer.then(answer, answer));
+  });
+}
+
+/** Returns the notifications of this worker for calls that ring. The running app looks after its own. */
+const ringing = async () => (await displayed()).filter(({data}) => data?.rings && data.isPushed);
+
+/**
+ * Replaces them when no peek has found out what became of their calls.
+ * @param {string} profile
+ */
+async function giveUpRinging(profile) {
+  for (const notification of await ringing()) notification.close();
+  await showFallback(profile);
 }
 
 /** @param {Notification} notification */
@@ -72,32 +124,38 @@ async function pages() {
 }
 
 /**
- * Shows one notification for each chat with news, and brings the others up to date. Only news make a sound.
+ * Shows one notification for each chat with news, and brings the others up to date. Only news and ringing calls make
+ * a sound.
  * @param {string} profile
  * @param {News} news
+ * @param {boolean} isPush
  */
-async function showNews(profile, news) {
+async function showNews(profile, news, isPush) {
   const before = await displayed();
   const tagOf = (/** @type {string} */ chat) => `${profile}/${chat}`;
-  const contents = news.chats.map(({chat, title, text}) => ({
+  const contents = news.chats.map(({chat, title, text, rings}) => ({
     title,
     body: text,
     tag: tagOf(chat),
-    data: {profile, chat},
+    data: {profile, chat, rings},
   }));
   let hasShown = false;
   for (const [at, content] of contents.entries()) {
-    const [{is_new}, old] = [news.chats[at], before.find(({tag}) => tag === content.tag)];
-    // The message may have been edited or deleted.
-    if (!is_new && (!old || old.body === content.body)) continue;
-    await show(content, !is_new, before);
+    const [{is_new, rings}, old] = [news.chats[at], before.find(({tag}) => tag === content.tag)];
+    // A notification has no ring tone, so its sound is repeated where that adds no further banner.
+    const sounds = is_new || (rings && old !== undefined && 'renotify' in old);
+    // The message may have been edited or deleted, or the call may have ended.
+    if (!sounds && (!old || old.body === content.body)) continue;
+    await show(content, !sounds, before);
     hasShown = true;
   }
   const hasNews = news.chats.some(({is_new}) => is_new);
-  const isObsolete = (/** @type {Notification} */ {tag}) =>
-    tag === FALLBACK ? hasNews : news.settled.some((chat) => tag === tagOf(chat));
+  const isObsolete = (/** @type {Notification} */ {tag, data}) => {
+    if (data?.rings && data.isPushed) return contents.every((content) => content.tag !== tag);
+    return tag === FALLBACK ? hasNews : news.settled.some((chat) => tag === tagOf(chat));
+  };
   if (news.is_unexplained) await showFallback(profile);
-  else if (!hasShown) {
+  else if (!hasShown && isPush) {
     // The message of this push has been announced already, or read on another device.
     const repeated = before.findLast((old) => old.tag !== NO_NEWS && !isObsolete(old)) ?? contents.at(-1);
     const body = (await readAppNote()).noNews ?? 'No new messages';
@@ -127,8 +185,8 @@ function show({title, body, tag, data}, silent, before) {
   // Safari keeps the earlier notification with a tag, and Firefox replaces it without a sound.
   for (const old of before) if (old.tag === tag ? !('renotify' in old) : old.tag === NO_NEWS) old.close();
   const icon = new URL('icon-180.png', location.href).href;
-  const options = {body, icon, tag, silent, renotify: !silent, data: {...data, isPushed: true}};
-  return worker.registration.showNotification(title, options);
+  const options = {body, icon, tag, silent, renotify: !silent, requireInteraction: data.rings === true};
+  return worker.registration.showNotification(title, {...options, data: {...data, isPushed: true}});
 }
 
 /**
