@@ -5,13 +5,16 @@
  */
 
 import assert from 'node:assert/strict';
+import {spawn} from 'node:child_process';
+import {once} from 'node:events';
 import {readFile} from 'node:fs/promises';
 import {join} from 'node:path';
+import {createInterface} from 'node:readline';
 import {setTimeout as sleep} from 'node:timers/promises';
 import {fill} from './history.mjs';
 import {Phone, call, site} from './phone.mjs';
 import {PushedPhone, profileKey} from './push.mjs';
-import {Person, ask, checkProblems, does, keyOf, play, review, step, until} from './stage.mjs';
+import {Person, ask, checkProblems, does, environment, keyOf, play, review, setup, step, until} from './stage.mjs';
 import {back} from './thumb.mjs';
 
 const [COMMITS, KILLS] = process.env.FULL ? [40, 100] : [4, 6];
@@ -203,6 +206,84 @@ async function noNews({alice, bob, own}) {
     (await sounds()).find(([line]) => line === FALLBACK),
     [FALLBACK, false],
   );
+}
+
+/** Starts a call without media from the terminal client. Resolves with a function that hangs up. */
+async function dial(name, alias) {
+  const stdio = ['pipe', 'pipe', 'inherit'];
+  const child = spawn(setup.client, [...keyOf(name), 'rpc'], {env: environment(name), stdio});
+  const lines = [];
+  createInterface({input: child.stdout}).on('line', (line) => lines.push(JSON.parse(line)));
+  let asked = 0;
+  const request = async (method, params) => {
+    const id = ++asked;
+    child.stdin.write(`${JSON.stringify({jsonrpc: '2.0', id, method, params})}\n`);
+    const {result, error} = await until(() => lines.find((line) => line.id === id));
+    assert.ifError(error);
+    return result;
+  };
+  await until(() => lines.some(({params}) => params?.type === 'caught-up'));
+  const {session} = await request('call_start', {with: alias});
+  const keeper = setInterval(() => request('call_keep', {session}), 2000).unref();
+  return async () => {
+    clearInterval(keeper);
+    await request('call_leave', {session});
+    child.stdin.end();
+    await once(child, 'exit');
+    // It sends what the program has left in the outbox.
+    await does(name, 'inbox');
+  };
+}
+
+async function calls({alice, own}) {
+  const [dan, gus, hal] = await Promise.all(['dan', 'gus', 'hal'].map((it) => new Person(it, 'b.localhost').enrol()));
+  for (const friend of [dan, gus]) await alice.befriend(friend);
+  await does('dan', 'room', 'create', 'Band', alice.alias, gus.alias);
+  await does('dan', 'send', 'Band', 'Welcome');
+  await until(async () => (await does('gus', 'requests')).length > 0 && does('gus', 'accept', dan.alias));
+  await does('alice', 'block', gus.alias);
+  await alice.page.locator('.chat-row', {hasText: 'Welcome'}).waitFor();
+  await alice.closeApp();
+  await own.dismiss();
+  let hangUp;
+  const from = (name, chat) => async () => (hangUp = await dial(name, chat));
+  const shows = (...lines) => until(async () => (await own.shown()).join() === lines.join());
+  const [incoming, missed] = ['Incoming call', 'Missed call'].map((text) => `${dan.alias}: ${text}`);
+  const shiftClock = async (ms) =>
+    (await own.worker()).evaluate((ms) => {
+      const now = (self.realNow ??= Date.now);
+      Date.now = () => now() + ms;
+    }, ms);
+
+  // The phone's clock is four minutes ahead. No push message tells of the end.
+  await shiftClock(4 * 60_000);
+  await own.announces(from('dan', alice.alias), /Incoming call/);
+  await shows(incoming);
+  await hangUp();
+  await shows(missed);
+  assert.equal(own.waiting.length, 0);
+  await shiftClock(0);
+
+  await own.dismiss();
+  await own.announces(async () => (await dial('dan', alice.alias))(), /call/);
+  await shows(missed);
+
+  for (const [name, chat, pattern] of [
+    [hal.name, alice.alias, /wants to message you/],
+    [gus.name, 'Band', /New message/],
+  ]) {
+    await own.dismiss();
+    await own.announces(from(name, chat), pattern);
+    assert.doesNotMatch((await own.shown()).join(), /call/);
+    await hangUp();
+  }
+
+  await own.dismiss();
+  await own.announces(from('dan', 'Band'), /^dan.* · Band: Incoming call$/);
+  await alice.openApp(await own.tap('Incoming call'));
+  await alice.page.getByRole('button', {name: 'Decline'}).tap();
+  await hangUp();
+  await shows();
 }
 
 async function kills({alice, bob, own}) {
@@ -422,6 +503,7 @@ const STEPS = {
   'hidden: the app rests, and a message has one notification': hiddenApp,
   'silence: only messages and mentions are pushed': silence,
   'no news: a message that was read or announced makes no sound': noNews,
+  'calls: a contact rings until the call is missed, and a stranger or a blocked person does not': calls,
   'kills: a peek leaves the files as they were': kills,
   'history: a peek reads at most twice as much of a long one': histories,
   'accounts: each is woken by its relay, also after a move': accounts,

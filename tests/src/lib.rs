@@ -8,6 +8,7 @@
 #![cfg(target_os = "linux")]
 
 mod background;
+mod caller;
 mod clean_system;
 mod cli_user;
 mod file_search;
@@ -28,6 +29,7 @@ pub mod tools;
 pub mod wine;
 
 pub use background::{ListenProcess, SendProcess};
+pub use caller::Caller;
 pub use clean_system::CleanSystem;
 pub use cli_user::{CliUser, Outcome, PASSPHRASE};
 pub use file_search::FileSearch;

@@ -27,7 +27,7 @@ const REACTED: &str = "Reacted to your message";
 /// The texts for calls, likewise.
 const INCOMING_CALL: &str = "Incoming call";
 const MISSED_CALL: &str = "Missed call";
-const RUNNING_CALL: &str = "Call in progress";
+const RUNNING_CALL: &str = "Started a call";
 
 /// Title and text of a notification.
 #[derive(Debug, PartialEq, Eq)]

@@ -78,6 +78,7 @@ pub(crate) static COMMANDS: &[Command] = &[
     local("notes", Effect::Notes, "open Note to self"),
     local("members", Effect::Members, "show or search the group's members").takes("[NAME]", Text),
     run("poll", "poll CHAT --", "start a poll").takes("QUESTION | A | B", Parts).says(""),
+    run("decline", "call decline", "decline the call that is ringing").says("call declined"),
     run("create", "room create --", "create a group").takes("NAME [@WHO…]", NameAndPeople),
     run("invite", "room add CHAT", "add people to this group").takes("WHO…", People(Contacts)),
     run("link", "room link CHAT", "create an invite link").takes("[--approve]", Words),

@@ -1,6 +1,8 @@
 //! How events of the vault change the screen.
 
-use posthouse_client::{ChangeState, Conversation, MessageKind, MessageUpdate, TypingUpdate};
+use posthouse_client::{
+    Call, CallState, CallsState, ChangeState, Conversation, MessageKind, MessageUpdate, TypingUpdate,
+};
 use posthouse_service::command::Request;
 use posthouse_service::command::person::PersonCommand;
 use posthouse_service::output::line::Line;
@@ -12,6 +14,7 @@ use super::slash::{change_news, join_news};
 use super::state::{Connection, State};
 use super::tasks::Purpose;
 use crate::output::style::clean;
+use crate::output::text::call;
 
 impl State {
     /// Takes an event of the vault.
@@ -32,6 +35,12 @@ impl State {
             }
             Line::Message(message) => self.receive(&message, now),
             Line::Marked(marked) => self.receive_mark(&marked, now),
+            Line::Calls(calls) => self.receive_calls(calls, now),
+            Line::CallUpdated(message) => {
+                message.chat.iter().for_each(|with| self.reload_chat(with.clone()));
+                self.reload_if_open(message.room);
+            }
+            Line::CallMerged { .. } => self.reload_all(),
             Line::Disappeared { .. } => self.reload_messages(),
             Line::Delivery(delivery) => {
                 // The first message of a chat comes before its room.
@@ -98,11 +107,31 @@ impl State {
         let is_loud = message.muted_until.is_none_or(|until| until <= now) || message.is_for_me();
         let is_in_thread = self.chat().is_some_and(|chat| chat.messages.thread.is_some());
         let is_seen = is_open && self.is_reading() && (!is_in_thread || message.answers.is_some());
-        if message.unread && is_loud && message.kind != MessageKind::Room && !is_seen {
+        // A call is announced when it rings.
+        if message.unread && is_loud && message.kind != MessageKind::Room && !message.is_call() && !is_seen {
             let sender = message.shown_sender().map(|name| name.to_string());
             let room = message.room_name.as_deref().map(|name| format!(" in {}", clean(name)));
             self.news = Some(format!("{}{}", sender.unwrap_or_default(), room.unwrap_or_default()));
         }
+    }
+
+    fn receive_calls(&mut self, calls: CallsState, now: Millis) {
+        let own = self.identity.as_ref().map(|who| who.account);
+        // Calls in large groups do not ring.
+        let is_news = |call: &&Call| {
+            call.state == CallState::Running
+                && own.is_none_or(|own| !call.people.contains(&own))
+                && self.calls.calls.iter().all(|known| known.id != call.id)
+                && self
+                    .list
+                    .find(&call.chat)
+                    .is_some_and(|chat| chat.muted_until.is_none_or(|until| until <= now))
+        };
+        let announced =
+            call::calling_only_in(&calls, &self.calls).chain(calls.calls.iter().filter(is_news)).next();
+        let news = announced.map(|announced| call::describe(announced, &calls));
+        self.news = news.or(self.news.take());
+        self.calls = calls;
     }
 
     fn receive_mark(&mut self, marked: &MessageUpdate, now: Millis) {

@@ -2,7 +2,7 @@
 
 use std::collections::HashMap;
 
-use posthouse_client::{Conversation, Request as ContactRequest, RoomMember, RoomTeams, Whoami};
+use posthouse_client::{CallsState, Conversation, Request as ContactRequest, RoomMember, RoomTeams, Whoami};
 use posthouse_service::command::Request;
 use posthouse_service::command::conversation::ConversationCommand;
 use posthouse_service::command::history::HistoryCommand;
@@ -221,6 +221,7 @@ pub(crate) struct State {
     pub(crate) passphrase: Option<Passphrase>,
     /// Texts that are not in the vault yet.
     pub(crate) sending: Vec<Sending>,
+    pub(crate) calls: CallsState,
     pub(crate) files: Files,
     pub(crate) pictures: Pictures,
     pub(crate) suggestions: Option<Suggestions>,
@@ -267,6 +268,7 @@ impl State {
             mode: Mode::Choose { filter: Editor::default(), selected: None, forward: None },
             passphrase: None,
             sending: Vec::new(),
+            calls: CallsState::default(),
             files: Files::default(),
             pictures: Pictures::default(),
             suggestions: None,

@@ -1,5 +1,6 @@
 //! Tests of the screen without a terminal and without a vault.
 
+mod calls;
 mod commands;
 mod content;
 mod questions;

@@ -9,7 +9,7 @@ pub(crate) mod text;
 use std::io;
 use std::io::{IsTerminal as _, Write as _};
 
-use posthouse_client::Message;
+use posthouse_client::{CallsState, Message};
 use posthouse_service::command::values::PictureChoice;
 use posthouse_service::failure::{Exit, Failure};
 use posthouse_service::output::channel::OutputItem;
@@ -40,6 +40,8 @@ pub(crate) struct Output {
     held: Option<String>,
     /// How pictures are shown.
     pictures: Protocol,
+    /// The calls as of the last live event.
+    calls: CallsState,
 }
 
 impl Output {
@@ -66,6 +68,7 @@ impl Output {
             printed,
             held,
             pictures: Protocol::None,
+            calls: CallsState::default(),
         }
     }
 
@@ -100,7 +103,7 @@ impl Output {
         }
         let text = if self.json { to_json(line)? } else { text::line(line, self.style) };
         if self.style.is_on_screen()
-            && let Line::Message(message) = line
+            && let Line::Message(message) | Line::CallUpdated(message) = line
         {
             return self.message(message, &text);
         }
@@ -201,14 +204,43 @@ impl Output {
     pub(crate) fn live(&mut self, item: OutputItem) -> Result<(), Failure> {
         let is_in_muted_chat = |message: &Message| message.muted_until > message.received;
         let is_muted = match &item {
-            OutputItem::Line(Line::Message(view)) => is_in_muted_chat(&view.message) && !view.is_for_me(),
+            OutputItem::Line(Line::Message(view) | Line::CallUpdated(view)) => {
+                is_in_muted_chat(&view.message) && !view.is_for_me()
+            }
             OutputItem::Line(Line::Marked(marked)) => {
                 is_in_muted_chat(&marked.message) && !marked.message.mentioned
             }
             _ => false,
         };
         let is_hidden = is_muted || matches!(&item, OutputItem::Line(line) if text::is_housekeeping(line));
-        if is_hidden && !self.json { Ok(()) } else { self.item(item) }
+        match item {
+            _ if self.json => self.item(item),
+            _ if is_hidden => Ok(()),
+            OutputItem::Line(Line::Calls(calls)) => self.ring(calls),
+            // A call that has just arrived counts as missed, even though it may be about to ring.
+            OutputItem::Line(Line::Message(mut view)) if view.is_call() => {
+                view.message.notice = None;
+                self.line(&Line::Message(view))
+            }
+            _ => self.item(item),
+        }
+    }
+
+    /// Announces the calls that have stopped or begun to ring.
+    fn ring(&mut self, calls: CallsState) -> Result<(), Failure> {
+        let before = std::mem::take(&mut self.calls);
+        for _ in text::call::calling_only_in(&before, &calls) {
+            self.print(&self.style.dim("the call has stopped ringing"))?;
+        }
+        for call in text::call::calling_only_in(&calls, &before) {
+            let announcement = text::call::announce(call, &calls, "run `posthouse call decline`");
+            self.print(&self.style.yellow(&announcement))?;
+            if self.style.is_on_screen() {
+                self.write("\x07")?;
+            }
+        }
+        self.calls = calls;
+        Ok(())
     }
 
     /// Prints a remark for people to standard error, so that it stays out of a result that is redirected to a file.

@@ -16,4 +16,5 @@ pub(crate) use self::links::Local;
 pub(crate) use self::machine::Machine;
 pub(crate) use self::messages::{Entry, Input, Output, Participant};
 pub(crate) use self::paths::{ice_server, usable_urls};
+pub(crate) use self::session::RINGING_MS;
 pub(crate) use self::view::{ChatFacts, LineFacts};

@@ -14,7 +14,7 @@ use crate::model::call::CallEnd;
 use crate::vault::messages::retention::ConversationId;
 
 /// Time for which a caller lets the others ring, milliseconds.
-const RINGING_MS: u64 = 60_000;
+pub(crate) const RINGING_MS: u64 = 60_000;
 /// Time for which a joiner checks whether the call is full, milliseconds.
 const NEW_MS: u64 = 15_000;
 /// Time without a sign from the program that handles the media, after which the session ends, milliseconds.

@@ -124,6 +124,12 @@ impl Relay {
         }
     }
 
+    /// Returns the time at the relay, as the last login has measured it.
+    pub(crate) async fn own_time(&self) -> Millis {
+        let ahead = self.session.lock().await.clock_ahead;
+        Millis(clock::now().0.saturating_add_signed(ahead.saturating_neg()))
+    }
+
     /// Fetches the relay's own manifest, without verifying it.
     pub(crate) async fn manifest(&self, doing: &str) -> Result<Signed<Manifest>, ClientError> {
         self.fetch_manifest(doing, WELL_KNOWN_PATH).await

@@ -88,6 +88,7 @@ impl<'a> HtmlExport<'a> {
         let quoted = message.answers.as_ref().and_then(|answered| answered.message.as_ref());
         let reactions: Vec<&str> =
             message.reactions.iter().map(|reaction| reaction.reaction.as_str()).collect();
+        let call = message.notice.as_ref().filter(|_| message.is_call()).map(|notice| notice.line(""));
         let block = MessageBlock {
             day: is_new_day.then(|| date.clone()),
             class: match (message.direction, &message.text) {
@@ -103,7 +104,7 @@ impl<'a> HtmlExport<'a> {
             text: legible(match (&message.text, &message.reason) {
                 (None, _) if message.deleted.is_some() => "(deleted)",
                 (None, _) if message.opened => "(view once: already opened)",
-                (Some(text), _) => text,
+                (Some(text), _) => call.as_ref().unwrap_or(text),
                 (None, Some(reason)) => reason,
                 (None, None) => "(unsupported kind of message)",
             }),

@@ -6,7 +6,7 @@ use posthouse_spec::call::CallStart;
 use posthouse_spec::{AccountId, CallId};
 use serde::{Deserialize, Serialize};
 
-/// Maximum number of accounts in [`CallSummary::given_up_by`].
+/// Maximum number of accounts in each set of a [`CallSummary`].
 const MAX_RECORDED: usize = 256;
 
 /// What has become of a call, from the view of this account.
@@ -89,6 +89,9 @@ pub(crate) struct CallSummary {
     /// The accounts that have given the call up for another one. Only its caller counts.
     #[serde(skip_serializing_if = "BTreeSet::is_empty")]
     pub(crate) given_up_by: BTreeSet<AccountId>,
+    /// The accounts that have hung up. Only its caller counts.
+    #[serde(skip_serializing_if = "BTreeSet::is_empty")]
+    pub(crate) left_by: BTreeSet<AccountId>,
 }
 
 impl CallSummary {
@@ -96,8 +99,11 @@ impl CallSummary {
         self.own = self.own.max(other.own);
         self.others = self.others.max(other.others);
         self.seconds = self.seconds.max(other.seconds);
-        let space = MAX_RECORDED.saturating_sub(self.given_up_by.len());
-        self.given_up_by.extend(other.given_up_by.into_iter().take(space));
+        for (known, added) in [(&mut self.given_up_by, other.given_up_by), (&mut self.left_by, other.left_by)]
+        {
+            let space = MAX_RECORDED.saturating_sub(known.len());
+            known.extend(added.into_iter().take(space));
+        }
     }
 }
 

@@ -59,6 +59,7 @@ struct Shown {
     connection: String,
     title: String,
     text: String,
+    is_closed: bool,
 }
 
 /// Answers as GNOME Shell does (`js/dbusServices/notifications/notificationDaemon.js`): only the connection that made a
@@ -80,16 +81,20 @@ impl Shell {
                 return Err(zbus::fdo::Error::InvalidArgs("Invalid notification ID".into()));
             }
             Some(old) => {
-                *old = Shown { connection, title, text };
+                *old = Shown { connection, title, text, is_closed: false };
                 replaces
             }
             None => {
-                all.push(Shown { connection, title, text });
+                all.push(Shown { connection, title, text, is_closed: false });
                 all.len() as u32
             }
         };
         self.0.send_replace(all);
         Ok(number)
+    }
+
+    fn close_notification(&self, number: u32) {
+        self.0.send_modify(|all| all[number as usize - 1].is_closed = true);
     }
 }
 
@@ -217,4 +222,38 @@ async fn an_account_that_is_not_shown_notifies_counts_in_the_tray_and_opens_at_a
     let ticket = start.split('#').nth(1).and_then(|rest| rest.split('"').next()).context("no ticket")?;
     ensure!(Page::open(&program, ticket).await?.session["profile"] == "club");
     Ok(())
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_call_rings_by_a_notification_that_goes_away_and_leaves_one_only_if_it_was_missed() -> Result<()> {
+    let Some(bus) = Bus::start().await? else { return Ok(()) };
+    let (screen, shown) = watch::channel(Vec::new());
+    let shell = Builder::address(&*bus.address)?.serve_at(NOTIFICATIONS_PATH, Shell(screen))?;
+    let _shell = shell.name(NOTIFICATIONS)?.build().await?;
+    let mut network = Network::new()?;
+    network.start("a.localhost").await?;
+    let alice = CliUser::register(&network, "alice@a.localhost").await?;
+    let bob = CliUser::register(&network, "bob@a.localhost").await?;
+    alice.befriend(&bob).await?;
+    let mut command = command(alice.home());
+    command.env("DBUS_SESSION_BUS_ADDRESS", &bus.address).arg("--key-file").arg(alice.unlocking().1);
+    let _program = Program::run(command).await?;
+    let screen_is = async |expected: &[(&str, bool)]| {
+        let is_so = || shown.borrow().iter().map(|it| (&*it.text, it.is_closed)).eq(expected.iter().copied());
+        let waited = until("the notifications", async || Ok(is_so().then_some(()))).await;
+        waited.with_context(|| format!("{:?} instead of {expected:?}", *shown.borrow()))
+    };
+    let (ringing, stopped) = (("Incoming call", false), ("Incoming call", true));
+
+    let caller = bob.call(alice.alias()).await?;
+    screen_is(&[ringing]).await?;
+    ensure!(shown.borrow()[0].title == bob.alias());
+    alice.ok(&["call", "decline"]).await?;
+    screen_is(&[stopped]).await?;
+    caller.hang_up().await?.close().await?;
+
+    let caller = bob.call(alice.alias()).await?;
+    screen_is(&[stopped, ringing]).await?;
+    let _rpc = caller.hang_up().await?;
+    screen_is(&[stopped, stopped, ("Missed call", false)]).await
 }

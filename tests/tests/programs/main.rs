@@ -34,6 +34,7 @@ mod packages;
 mod peer_rules;
 mod push;
 mod released;
+mod ringing;
 mod rpc;
 mod sdk_example;
 mod secrecy;

@@ -7,7 +7,7 @@ use std::time::Duration;
 use anyhow::{Result, ensure};
 use parking_lot::Mutex;
 use posthouse_tests::{CliUser, Network, Room, until};
-use serde_json::Value;
+use serde_json::{Value, json};
 use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};
 use tokio::net::TcpListener;
 use tokio::time::sleep;
@@ -237,4 +237,66 @@ async fn a_closed_phone_is_woken_for_each_message_that_its_user_wants_to_see() -
     desk.ok(&["mute", garden.id(), "off"]).await?;
     garden.say(alice, "good night").await?;
     scene.expect(5).await
+}
+
+/// Returns for each wake-up whether it is one for a call.
+fn for_calls(service: &PushService) -> Vec<bool> {
+    let is_for_call = |request: &Vec<u8>| {
+        let text = String::from_utf8_lossy(request);
+        text.contains("ttl: 45\r\n") && text.contains("urgency: high") && !text.contains("topic:")
+    };
+    service.requests().iter().map(is_for_call).collect()
+}
+
+#[tokio::test]
+async fn a_call_wakes_once_just_after_another_wake_up_and_its_signals_do_not() -> Result<()> {
+    let scene = Box::pin(Scene::start()).await?;
+    let Scene { alice, desk, garden, bobs_service, .. } = &scene;
+    garden.say(alice, "can we talk?").await?;
+    bobs_service.reach(1).await?;
+
+    let mut rpc = desk.rpc()?;
+    rpc.event("caught-up").await?;
+    let caller = alice.call(garden.id()).await?;
+    let id = rpc.event("calls").await?["calls"][0]["id"].take();
+    bobs_service.reach(2).await?;
+    let session = rpc.call("call_join", json!({ "id": id })).await?["session"].take();
+    rpc.call("call_leave", json!({ "session": session })).await?;
+    let _caller = caller.hang_up().await?;
+    // Time to gather a wake-up for the signals, which the text would otherwise share.
+    scene.expect(2).await?;
+    garden.say(alice, "thank you").await?;
+    scene.expect(3).await?;
+    ensure!(for_calls(bobs_service) == [false, true, false]);
+    Ok(())
+}
+
+#[tokio::test]
+async fn a_call_wakes_although_a_wake_up_is_outstanding_but_not_without_limit_or_through_a_mute() -> Result<()>
+{
+    let network = Network::with_two_relays().await?;
+    let alice = CliUser::register(&network, "alice@a.localhost").await?;
+    let bob = CliUser::register(&network, "bob@b.localhost").await?;
+    alice.befriend(&bob).await?;
+    let (garden, choir) = (
+        Room::create(&alice, "Garden", &[], &[&bob]).await?,
+        Room::create(&alice, "Choir", &[], &[&bob]).await?,
+    );
+    garden.await_member(&bob, alice.alias()).await?;
+    choir.await_member(&bob, alice.alias()).await?;
+    bob.ok(&["mute", garden.id()]).await?;
+    let (service, url) = PushService::start().await?;
+    bob.ok(&["wake", "set", &url, "--not-for-muted"]).await?;
+    bob.ok(&["inbox"]).await?;
+    alice.send(&bob, "can we talk?").await?;
+    service.reach(1).await?;
+
+    for with in [garden.id(), bob.alias(), bob.alias(), bob.alias(), bob.alias(), choir.id()] {
+        let rpc = alice.call(with).await?.hang_up().await?;
+        alice.deliver(&["send", with, "never mind"]).await?;
+        rpc.close().await?;
+    }
+    service.expect(5).await?;
+    ensure!(for_calls(&service) == [false, true, true, true, true]);
+    Ok(())
 }

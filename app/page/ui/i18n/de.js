@@ -1030,7 +1030,7 @@ export default {
   'notification.applicant': 'möchte beitreten',
   'notification.call': 'Eingehender Anruf',
   'notification.call.missed': 'Verpasster Anruf',
-  'notification.call.running': 'Laufender Anruf',
+  'notification.call.running': 'Hat einen Anruf gestartet',
   'notification.failed': 'Eine Nachricht wurde nicht gesendet',
   'notification.none': 'Keine neuen Nachrichten',
   'notification.reacted': 'Hat auf Ihre Nachricht reagiert',

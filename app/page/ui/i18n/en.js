@@ -985,7 +985,7 @@ export default {
   'notification.applicant': 'wants to join',
   'notification.call': 'Incoming call',
   'notification.call.missed': 'Missed call',
-  'notification.call.running': 'Call in progress',
+  'notification.call.running': 'Started a call',
   'notification.failed': 'A message was not sent',
   'notification.none': 'No new messages',
   'notification.reacted': 'Reacted to your message',

@@ -221,7 +221,7 @@ mod tests {
         let after = |events: &[(u64, Value)]| shown(&[std::slice::from_ref(&start), events].concat());
         assert_eq!(after(&[]), ["7 Missed call"]);
         assert_eq!(after(&[(6, json!({ "type": "catching-up" }))]), ["13 Missed call"]);
-        assert_eq!(after(&[(0, snapshot(&["running"])), (50, snapshot(&[]))]), ["2 Call in progress"]);
+        assert_eq!(after(&[(0, snapshot(&["running"])), (50, snapshot(&[]))]), ["2 Started a call"]);
         assert_eq!(after(&[(0, snapshot(&["waiting"])), (50, snapshot(&[]))]), ["52 Missed call"]);
         let mut muted = start.1.clone();
         muted["muted_until"] = json!(u64::MAX);

@@ -2,12 +2,13 @@
 
 use std::collections::BTreeSet;
 
-use posthouse_client::{Event, Message, PeekPosition, Peeked, Profile};
+use posthouse_client::{CallState, Event, Message, PeekPosition, Peeked, Profile};
 use posthouse_service::output::line::Line;
 use posthouse_service::view::MessageView;
 use serde::Serialize;
 use serde_json::Value;
 
+use super::calls::{RINGING, RUNNING};
 use super::{Shown, chat_of, describe};
 use crate::account_list;
 use crate::settings::{Notifications, Settings};
@@ -35,6 +36,8 @@ struct PushedChat {
     is_new: bool,
     /// Whether the app has not counted this chat as unread yet.
     is_uncounted: bool,
+    /// Whether it is about a call that rings.
+    rings: bool,
 }
 
 impl PushedNews {
@@ -54,7 +57,7 @@ impl PushedNews {
         for peeked in events {
             let is_counted = matches!(&peeked.event, Event::Message(message)
                 if message.room.is_some_and(|room| unread_rooms.contains(&room)));
-            let Some(event) = to_json(peeked.event, peeked.quoted.as_deref()) else { continue };
+            let Some(mut event) = to_json(peeked.event, peeked.quoted.as_deref()) else { continue };
             if peeked.is_new && (event["kind"] == "text" || event["type"] != "message") {
                 news.is_unexplained = false;
             }
@@ -67,22 +70,38 @@ impl PushedNews {
                 continue;
             }
             waiting.insert(chat.clone());
+            let rings = peeked.call == Some(CallState::Ringing);
+            if peeked.call.is_some() {
+                event["type"] = if rings { RINGING } else { RUNNING }.into();
+            }
             if let Some(Shown { mut title, text }) = describe(&event, settings.notifications, &settings.texts)
             {
                 if let Some(account) = &label {
                     title = format!("{title} → {account}");
                 }
-                news.add(PushedChat { chat, title, text, is_new: peeked.is_new, is_uncounted: !is_counted });
+                news.add(PushedChat {
+                    chat,
+                    title,
+                    text,
+                    is_new: peeked.is_new,
+                    is_uncounted: !is_counted,
+                    rings,
+                });
             }
         }
         news.settled.retain(|chat| !waiting.contains(chat));
         news
     }
 
-    /// Adds a notification in place of the earlier one of its chat.
+    /// Adds a notification in place of the earlier one of its chat, unless only that one rings.
     fn add(&mut self, mut added: PushedChat) {
         if let Some(at) = self.chats.iter().position(|earlier| earlier.chat == added.chat) {
-            added.is_new |= self.chats.remove(at).is_new;
+            let earlier = self.chats.remove(at);
+            let is_new = added.is_new || earlier.is_new;
+            if earlier.rings && !added.rings {
+                added = earlier;
+            }
+            added.is_new = is_new;
         }
         self.chats.push(added);
     }

@@ -1,7 +1,7 @@
 //! Draws the list of chats.
 
-use posthouse_client::Moment;
-use posthouse_service::view::Chat;
+use posthouse_client::{CallOutcome, ChatNotice, Moment};
+use posthouse_service::view::{Chat, MessageView};
 use posthouse_spec::Millis;
 use posthouse_spec::room::RoomKind;
 use ratatui::layout::{Position, Rect};
@@ -53,7 +53,9 @@ pub(super) fn draw(state: &State, theme: Theme, now: Millis, area: Rect, canvas:
             _ => false,
         };
         let is_marked = selected.map_or(is_open, |selected| selected == index);
-        lines.push(line(entry, is_marked, theme, now, area.width));
+        let has_call =
+            matches!(entry, Entry::Chat(chat) if state.calls.calls.iter().any(|call| call.chat == chat.with));
+        lines.push(line(entry, is_marked, has_call, theme, now, area.width));
     }
     if opens_new(state, filter) {
         lines.push(Line::styled(
@@ -81,7 +83,14 @@ fn head(state: &State, filter: &str, is_choosing: bool, width: u16) -> Line<'sta
     Line::styled(fit(&text, width), Style::new().add_modifier(Modifier::BOLD))
 }
 
-fn line(entry: Entry<'_>, is_marked: bool, theme: Theme, now: Millis, width: u16) -> Line<'static> {
+fn line(
+    entry: Entry<'_>,
+    is_marked: bool,
+    has_call: bool,
+    theme: Theme,
+    now: Millis,
+    width: u16,
+) -> Line<'static> {
     let (name, right, style) = match entry {
         Entry::Request(request) => {
             let wish = if request.kind == RoomKind::Direct { "asks" } else { "invites" };
@@ -103,7 +112,7 @@ fn line(entry: Entry<'_>, is_marked: bool, theme: Theme, now: Millis, width: u16
                 (false, true) => theme.dim(),
                 (false, false) => Style::new(),
             };
-            (title(chat).to_owned(), marks(chat, style, theme, now), style)
+            (title(chat).to_owned(), marks(chat, has_call, style, theme, now), style)
         }
     };
     let taken: usize = right.iter().map(Span::width).sum();
@@ -116,7 +125,7 @@ fn line(entry: Entry<'_>, is_marked: bool, theme: Theme, now: Millis, width: u16
 }
 
 /// Returns what stands behind the name of a chat. What needs the user takes the place of the time.
-fn marks(chat: &Chat, style: Style, theme: Theme, now: Millis) -> Vec<Span<'static>> {
+fn marks(chat: &Chat, has_call: bool, style: Style, theme: Theme, now: Millis) -> Vec<Span<'static>> {
     let needs_user = chat.failed > 0 || chat.applicants > 0 || chat.move_offered;
     let time = chat.last.as_ref().filter(|_| !needs_user).map(|last| short_time(last.time, now));
     let count = match (chat.unread, chat.marked_unread) {
@@ -124,7 +133,16 @@ fn marks(chat: &Chat, style: Style, theme: Theme, now: Millis) -> Vec<Span<'stat
         (0, false) => (!chat.draft.is_empty()).then(|| ("draft".to_owned(), theme.dim())),
         (unread, _) => Some((unread.to_string(), style)),
     };
+    let is_missed = |last: &MessageView| {
+        last.unread && matches!(last.notice, Some(ChatNotice::Call { outcome: CallOutcome::Missed, .. }))
+    };
+    let call = if has_call {
+        Some(("call".to_owned(), theme.colour(Color::Green)))
+    } else {
+        chat.last.as_ref().is_some_and(is_missed).then(|| ("missed".to_owned(), theme.colour(Color::Red)))
+    };
     let marks = [
+        call,
         (chat.failed > 0).then(|| ("failed".to_owned(), theme.colour(Color::Red))),
         (chat.applicants > 0).then(|| (format!("+{}?", chat.applicants), theme.colour(Color::Yellow))),
         chat.move_offered.then(|| ("moved?".to_owned(), theme.colour(Color::Yellow))),

@@ -1,6 +1,6 @@
-//! The last rows: what has just happened, or the keys that work now. They wrap, so that nothing is cut off.
+//! The last rows: who is calling, and what has just happened or the keys that work now. They wrap, so that nothing is cut off.
 
-use ratatui::style::{Color, Style};
+use ratatui::style::{Color, Modifier, Style};
 use unicode_width::UnicodeWidthStr as _;
 
 use super::row::{Piece, Row, paragraph};
@@ -8,6 +8,7 @@ use super::text::shown;
 use super::theme::Theme;
 use crate::chat::passphrase::Passphrase;
 use crate::chat::state::{Mode, Open, Page, State, WIDE};
+use crate::output::text::call;
 use crate::system::NEW_LINE_KEY;
 
 /// Fewest columns with which all keys for writing are named.
@@ -22,7 +23,11 @@ pub(super) fn rows(state: &State, theme: Theme) -> Vec<Row> {
         (None, Some(status)) => vec![Row::new(status, theme.colour(Color::Cyan))],
         (None, None) => key_rows(&keys(state), theme, width),
     };
-    rows.into_iter().map(|row| row.behind(Piece::new(" ", Style::new()))).collect()
+    let ringing = state.calls.calls.iter().filter(|it| call::is_calling(it)).flat_map(|it| {
+        let style = theme.colour(Color::Green).add_modifier(Modifier::BOLD);
+        paragraph(&call::announce(it, &state.calls, "type /decline"), style, width)
+    });
+    ringing.chain(rows).map(|row| row.behind(Piece::new(" ", Style::new()))).collect()
 }
 
 fn urgent(state: &State, is_idle: bool) -> Option<String> {

@@ -2,7 +2,7 @@
 
 use posthouse_client::{ChatNotice, Direction, Moment, legible_line};
 use posthouse_service::view::{MessageContent, MessageView, Poll, Progress};
-use posthouse_spec::{AccountId, Millis};
+use posthouse_spec::{AccountId, CallId, Millis};
 use ratatui::layout::Size;
 use ratatui::style::{Color, Modifier, Style};
 use unicode_width::UnicodeWidthStr as _;
@@ -13,6 +13,7 @@ use super::{attachments, text};
 use crate::chat::content::name;
 use crate::chat::messages::Messages;
 use crate::output::style::{clean, day};
+use crate::output::text::call;
 use crate::output::text::message::imported_quote_author;
 use crate::output::text::presence::tally;
 
@@ -30,6 +31,8 @@ pub(super) struct Context {
     pub(super) width: usize,
     /// Largest size of a picture, if the terminal shows any.
     pub(super) picture: Option<Size>,
+    /// The chat's running call, and whether it waits for the user's answer.
+    pub(super) call: Option<(CallId, bool)>,
 }
 
 /// Returns the rows of the message at this position, with the headings above it.
@@ -84,6 +87,17 @@ fn event(message: &MessageView, own: Option<AccountId>) -> String {
     clean(words.as_deref().or(message.text.as_deref()).unwrap_or_default()) + &answer
 }
 
+/// Returns the state of a message's call, or its outcome once it has ended.
+fn call_line(message: &MessageView, context: Context) -> String {
+    match (&message.notice, context.call) {
+        (Some(ChatNotice::Call { id, .. }), Some((running, is_calling))) if *id == running => {
+            let title = clean(message.text.as_deref().unwrap_or_default());
+            format!("{title}, {}", if is_calling { "ringing" } else { "in progress" })
+        }
+        _ => call::outcome(message).unwrap_or_default(),
+    }
+}
+
 fn goes_on(before: &MessageView, message: &MessageView) -> bool {
     (before.kind, before.account, before.direction) == (message.kind, message.account, message.direction)
         && before.sender_shown == message.sender_shown
@@ -126,6 +140,7 @@ fn body(message: &MessageView, is_whole: bool, context: Context) -> Vec<Row> {
             paragraph("(view once: already opened)", theme.dim(), width)
         }
         (MessageContent::Files, _) => Vec::new(),
+        (MessageContent::Call, _) => paragraph(&call_line(message, context), Style::new(), width),
         (_, Some(poll)) => poll_rows(message, poll, context),
         (_, None) => text::rows(message, is_whole, theme, width),
     });

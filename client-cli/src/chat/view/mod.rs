@@ -33,6 +33,7 @@ use super::pictures::FileId;
 use super::state::{Mode, Open, OpenChat, Page, State, WIDE};
 use super::tasks::Purpose;
 use crate::output::style::moment;
+use crate::output::text::call;
 
 /// Maximum share of the screen that the input takes, and that a picture takes: one row in this many.
 const SHARE: u16 = 3;
@@ -182,8 +183,11 @@ fn timeline(state: &State, theme: Theme, now: Millis, area: Rect) -> Option<Time
     let room = Size::new(MAX_PICTURE.width, (state.size.1 / SHARE).min(MAX_PICTURE.height));
     let picture = (state.pictures.are_shown && room.height > 1).then_some(room);
     let own = state.identity.as_ref().map(|who| who.account);
-    let context = Context { theme, now, own, width: area.width.into(), picture };
-    Some(Timeline { messages: &state.chat()?.messages, context, height: area.height.into() })
+    let chat = state.chat()?;
+    let running = state.calls.calls.iter().find(|it| it.chat == chat.with);
+    let call = running.map(|it| (it.id, call::is_calling(it)));
+    let context = Context { theme, now, own, width: area.width.into(), picture, call };
+    Some(Timeline { messages: &chat.messages, context, height: area.height.into() })
 }
 
 /// Puts the visible rows of each loaded picture on the canvas.

@@ -6,6 +6,7 @@ use posthouse_spec::Alias;
 use posthouse_spec::room::RoomKind;
 use unicode_width::UnicodeWidthStr as _;
 
+use super::call;
 use super::room::NAME_WIDTH;
 use crate::output::style::{Style, clean, indented, moment, now};
 
@@ -55,7 +56,8 @@ fn remarks(chat: &Chat, style: Style) -> Vec<String> {
     ];
     let urgent = urgent.into_iter().flatten().map(|text| style.yellow(&text));
     let marks = marks.into_iter().filter(|(is, _)| *is).map(|(_, mark)| mark.to_owned());
-    failed.into_iter().chain(urgent).chain(marks).collect()
+    let call = chat.last.as_ref().and_then(|last| call::outcome(last)).map(|outcome| outcome.to_lowercase());
+    failed.into_iter().chain(urgent).chain(call).chain(marks).collect()
 }
 
 pub(super) fn draft(text: Option<&str>, reply_to: Option<u64>, style: Style) -> String {

@@ -9,7 +9,7 @@ use posthouse_service::view::Poll;
 use posthouse_spec::{AccountId, Alias};
 
 use super::names::{SOMEBODY, address_or_name};
-use super::{files, moving, presence};
+use super::{call, files, moving, presence};
 use crate::output::style::{Style, clean, day, hanging, indented, now, time};
 
 /// Indentation of a line that belongs to the one above it.
@@ -134,7 +134,8 @@ fn with_votes(poll: &Poll, message: &Message) -> String {
 fn said(message: &Message, style: Style) -> String {
     match (&message.text, message.state) {
         (Some(text), _) => {
-            indented(&Poll::of(message).map_or_else(|| text.clone(), |poll| with_votes(&poll, message)))
+            let poll = || Poll::of(message).map(|poll| with_votes(&poll, message));
+            indented(&call::outcome(message).or_else(poll).unwrap_or_else(|| text.clone()))
         }
         (None, _) if message.opened => style.dim("(view once: already opened)"),
         (None, _) if message.moderated => style.dim("(deleted by an admin)"),

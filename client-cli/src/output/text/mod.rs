@@ -4,6 +4,7 @@
 
 mod audit;
 mod broadcast_list;
+pub(crate) mod call;
 mod chat;
 mod devices;
 pub(crate) mod directory;
@@ -70,7 +71,7 @@ pub(crate) fn is_housekeeping(line: &Line) -> bool {
             true
         }
         // The history says what has changed.
-        Line::RoomChanged { .. } => true,
+        Line::RoomChanged { .. } | Line::CallMerged { .. } => true,
         _ => false,
     }
 }
@@ -250,12 +251,10 @@ pub(crate) fn line(line: &Line, style: Style) -> String {
         Line::Receipts { receipts, names } => presence::receipts(receipts, names, style),
         Line::Receipt { news, shown } => presence::receipt(news, shown.as_ref(), style),
         Line::Typing { news, shown } => presence::typing(news, shown.as_ref(), style),
-        Line::Calls(state) => counted(state.calls.len() as u64, "call", "calls"),
+        Line::Calls(state) => call::list(state, style),
         Line::CallDeclined { .. } => "declined".to_owned(),
-        Line::CallSession { .. }
-        | Line::CallServers { .. }
-        | Line::CallUpdated(_)
-        | Line::CallMerged { .. } => String::new(),
+        Line::CallUpdated(message) => message::whole(message, style),
+        Line::CallSession { .. } | Line::CallServers { .. } | Line::CallMerged { .. } => String::new(),
         Line::Presence { presence, shown } => presence::presence(presence, shown.as_ref(), style),
         Line::Privacy(privacy) => presence::privacy(privacy),
         Line::Wake(wake) => presence::wake(wake),

@@ -38,7 +38,8 @@ pub(crate) fn note(
     };
     let is_own = sender == tx.owner.account.id();
     let (own, others) = if is_own { (response, Response::None) } else { (Response::None, response) };
-    add(tx, chat, &signal.call, CallSummary { own, others, seconds, ..CallSummary::default() })
+    let left_by = matches!(signal.action, CallAction::Leave(_)).then_some(sender).into_iter().collect();
+    add(tx, chat, &signal.call, CallSummary { own, others, seconds, left_by, ..CallSummary::default() })
 }
 
 fn add(
@@ -83,7 +84,8 @@ fn apply(
         return Ok(Some(CallLineChange::Merged(local)));
     }
     let mut summary = line.record.summary.clone();
-    summary.add(CallSummary { given_up_by: [].into(), ..news });
+    let left_by = news.left_by.get(&line.caller).into_iter().copied().collect();
+    summary.add(CallSummary { given_up_by: [].into(), left_by, ..news });
     if summary == line.record.summary {
         return Ok(None);
     }

@@ -5,6 +5,7 @@
 //! encrypts messages or acknowledges items. The next sync therefore gets the same items, and decrypts them again.
 
 mod look_ups;
+mod ringing;
 mod selection;
 
 use std::collections::BTreeSet;
@@ -16,7 +17,7 @@ use posthouse_crypto::sha256;
 use posthouse_spec::cbor::Octets;
 use posthouse_spec::client::http::MailboxResponse;
 use posthouse_spec::client::socket::Push;
-use posthouse_spec::{Alias, MailboxSeq, RoomId};
+use posthouse_spec::{AccountId, Alias, MailboxSeq, Millis, RoomId};
 use reqwest::Method;
 use rusqlite::Connection;
 use serde::{Deserialize, Serialize};
@@ -25,6 +26,7 @@ use super::receive::take_one;
 use crate::connection::{Domains, Relay};
 use crate::context::Context;
 use crate::error::{ClientError, VaultError};
+use crate::model::call::CallState;
 use crate::model::event::Event;
 use crate::model::message::Message;
 use crate::profile::{Profile, Unlock};
@@ -84,6 +86,8 @@ pub struct PeekedEvent {
     pub is_new: bool,
     /// The message that the event's message answers.
     pub quoted: Option<Box<Message>>,
+    /// Whether the call that the event's message has started seems to be ringing or running.
+    pub call: Option<CallState>,
 }
 
 /// The fetched items, and what has come of them so far.
@@ -203,7 +207,8 @@ impl Mailbox {
         }
         let has_new_items = self.position.last > self.seen.0;
         look_ups::run(context, patience, |event| self.events.push((event, has_new_items))).await?;
-        let events = current(context.vault.read().await?.db()?, &self.events)?;
+        let (own, relay_time) = (context.owner.account.id(), context.relay.own_time().await);
+        let events = current(context.vault.read().await?.db()?, &self.events, &own, relay_time)?;
         Ok(Peeked {
             alias: context.owner.alias.clone(),
             events,
@@ -230,19 +235,25 @@ impl Mailbox {
 }
 
 /// Returns the events with the current state of their messages. Messages that are gone are left out.
-fn current(db: &Connection, events: &[(Event, bool)]) -> Result<Vec<PeekedEvent>, VaultError> {
+fn current(
+    db: &Connection,
+    events: &[(Event, bool)],
+    own: &AccountId,
+    relay_time: Millis,
+) -> Result<Vec<PeekedEvent>, VaultError> {
     let mut current = Vec::new();
     for (event, is_new) in events {
-        let (event, quoted) = match event {
+        let (event, quoted, call) = match event {
             Event::Message(told) => {
                 let Some(now) = message::by_local(db, told.local)? else { continue };
                 let answered = now.answers.as_ref().and_then(|answers| answers.message.as_ref());
                 let quoted = answered.map(|answered| message::by_local(db, answered.local)).transpose()?;
-                (Event::Message(Box::new(now)), quoted.flatten().map(Box::new))
+                let call = ringing::state(db, own, &now, relay_time)?;
+                (Event::Message(Box::new(now)), quoted.flatten().map(Box::new), call)
             }
-            other => (other.clone(), None),
+            other => (other.clone(), None, None),
         };
-        current.push(PeekedEvent { event, is_new: *is_new, quoted });
+        current.push(PeekedEvent { event, is_new: *is_new, quoted, call });
     }
     Ok(current)
 }

@@ -23,6 +23,8 @@ const NEW_MESSAGES: usize = 16;
 const SEEN_MESSAGES: usize = 4;
 /// Number of messages after an invitation that are decrypted. They contain the names of the group and of the inviter.
 const FIRST_MESSAGES: usize = 8;
+/// Number of messages that are decrypted from the start of a room's last call on. They tell whether it was answered.
+const CALL_MESSAGES: usize = 32;
 /// Number of the newest messages from the account's other devices that are decrypted. They contain mutes, blocks and read marks.
 const OWN_MESSAGES: usize = 128;
 
@@ -34,15 +36,19 @@ pub(super) fn rooms(db: &Connection, items: &[Push]) -> Result<Vec<RoomRow>, Vau
 
 /// Removes the messages that no notification needs. The last peek has seen the items up to `seen`.
 pub(super) fn thin_out(items: &mut Vec<Push>, seen: MailboxSeq, rooms: &[RoomRow]) {
-    // For each room, the number of messages that follow, and the number that are kept because of an invitation.
+    // For each room, the number of messages that follow, and the number that are kept because of an invitation or a call.
     let (mut later, mut first) = (BTreeMap::<RoomId, usize>::new(), BTreeMap::<RoomId, usize>::new());
     for room in items.iter().filter_map(room_of_message) {
         *later.entry(room).or_default() += 1;
     }
+    let last_calls: BTreeMap<RoomId, MailboxSeq> = items.iter().filter_map(call_start).collect();
     items.retain(|push| match Delivery::from_cbor(&push.item) {
         Ok(Delivery::Message(message)) => {
             let (later, first) =
                 (later.entry(message.room).or_default(), first.entry(message.room).or_default());
+            if last_calls.get(&message.room) == Some(&push.seq) {
+                *first = CALL_MESSAGES;
+            }
             let is_own = rooms.iter().any(|room| room.room == message.room && room.kind == RoomKind::Own);
             let newest = if push.seq > seen { NEW_MESSAGES } else { SEEN_MESSAGES };
             let is_needed = *first > 0 || *later <= if is_own { OWN_MESSAGES } else { newest };
@@ -64,6 +70,11 @@ pub(super) fn may_wake(push: &Push) -> bool {
         Ok(Delivery::Welcome(_) | Delivery::Card(_)) => true,
         _ => false,
     }
+}
+
+fn call_start(push: &Push) -> Option<(RoomId, MailboxSeq)> {
+    let Ok(Delivery::Message(message)) = Delivery::from_cbor(&push.item) else { return None };
+    (Hint::of_message(&message.body).rings == Some(true)).then_some((message.room, push.seq))
 }
 
 fn room_of_message(push: &Push) -> Option<RoomId> {
