@@ -8,7 +8,7 @@ use posthouse_spec::Millis;
 use rand::rngs::StdRng;
 use turn_types::AddressFamily;
 use turn_types::attribute::{
-    ChannelNumber, Lifetime, RequestedAddressFamily, RequestedTransport, XorPeerAddress, XorRelayedAddress,
+    ChannelNumber, EvenPort, Lifetime, RequestedAddressFamily, RequestedTransport, XorPeerAddress, XorRelayedAddress,
 };
 use turn_types::message::{ALLOCATE, CHANNEL_BIND, CREATE_PERMISSION, REFRESH};
 use turn_types::stun::attribute::{
@@ -30,13 +30,14 @@ use crate::packet::{self, LABEL, REALM};
 /// The numbers of channels, in the wider range of RFC 5766.
 const CHANNELS: RangeInclusive<u16> = 0x4000..=0x7fff;
 /// The attributes that the server understands, among those that it must not ignore.
-const UNDERSTOOD: [AttributeType; 9] = [
+const UNDERSTOOD: [AttributeType; 10] = [
     Username::TYPE,
     Realm::TYPE,
     Nonce::TYPE,
     MessageIntegrity::TYPE,
     RequestedTransport::TYPE,
     RequestedAddressFamily::TYPE,
+    EvenPort::TYPE,
     Lifetime::TYPE,
     XorPeerAddress::TYPE,
     ChannelNumber::TYPE,
@@ -146,6 +147,10 @@ impl Request<'_> {
             .is_ok_and(|asked| asked.family() != AddressFamily::IPV4)
         {
             return Err(ErrorCode::ADDRESS_FAMILY_NOT_SUPPORTED);
+        }
+        // Every port is even, but the next one cannot be reserved.
+        if message.attribute::<EvenPort>().is_ok_and(|even| even.requested()) {
+            return Err(ErrorCode::INSUFFICIENT_CAPACITY);
         }
         table.insert(Allocation::new(*route, Arc::clone(credential), message.transaction_id(), *now), rng)
     }

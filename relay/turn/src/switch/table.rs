@@ -18,6 +18,8 @@ use crate::metric_names::ALLOCATIONS;
 
 /// The lowest port of a relayed address. Browsers ignore candidates with lower ports.
 const FIRST_PORT: u16 = 1024;
+/// Maximum number of allocations: about half of the even ports, so that a free one is found quickly.
+const MAX_ALLOCATIONS: u16 = 16_384;
 /// Factor by which the bandwidth of each account shrinks while more than three quarters of the total are in use. So the accounts
 /// that send the most lose packets first.
 const BUSY_FACTOR: u64 = 8;
@@ -31,7 +33,7 @@ pub struct Limits {
     pub total_bytes_per_second: u64,
     /// Allocations of one account.
     pub account_allocations: usize,
-    /// Allocations in total. At most half of all ports are used, so that a free one is found quickly.
+    /// Allocations in total. It cannot be raised above its default.
     pub total_allocations: u16,
     /// Unexpired tickets in total.
     pub total_tickets: usize,
@@ -46,7 +48,7 @@ impl Limits {
             account_bytes_per_second: bytes(account),
             total_bytes_per_second: bytes(total),
             account_allocations: 256,
-            total_allocations: 16_384,
+            total_allocations: MAX_ALLOCATIONS,
             total_tickets: 65_536,
         }
     }
@@ -75,7 +77,7 @@ struct Usage {
 impl Table {
     pub(super) fn new(limits: Limits) -> Self {
         let table = Self {
-            limits: Limits { total_allocations: limits.total_allocations.min(u16::MAX / 2), ..limits },
+            limits: Limits { total_allocations: limits.total_allocations.min(MAX_ALLOCATIONS), ..limits },
             tickets: HashMap::default(),
             allocations: HashMap::default(),
             ports: HashMap::default(),
@@ -120,8 +122,9 @@ impl Table {
             self.remove_port(displaced.ok_or(ErrorCode::INSUFFICIENT_CAPACITY)?);
         }
         // Random, because two peers may use the servers of two relays at once, and both servers have the same label.
+        // Even, because some clients ask for that.
         let port = loop {
-            let port = rng.random_range(FIRST_PORT..=u16::MAX);
+            let port = rng.random_range(FIRST_PORT..=u16::MAX) & !1;
             if !self.allocations.contains_key(&port) {
                 break port;
             }

@@ -7,7 +7,7 @@ use posthouse_spec::turn::TurnTicket;
 use rand::rngs::StdRng;
 use rand::{RngExt as _, SeedableRng as _};
 use turn_types::AddressFamily;
-use turn_types::attribute::{EvenPort, RequestedAddressFamily, RequestedTransport};
+use turn_types::attribute::{DontFragment, EvenPort, RequestedAddressFamily, RequestedTransport};
 use turn_types::message::{ALLOCATE, CONNECT};
 use turn_types::stun::prelude::AttributeWrite;
 
@@ -161,7 +161,8 @@ fn unsupported_requests_get_their_error_codes() {
     assert_eq!(ask(ALLOCATE, &[]), Refused(400));
     assert_eq!(ask(ALLOCATE, &[&tcp]), Refused(442));
     assert_eq!(ask(ALLOCATE, &[&udp, &RequestedAddressFamily::new(AddressFamily::IPV6)]), Refused(440));
-    assert_eq!(ask(ALLOCATE, &[&udp, &EvenPort::new(true)]), Refused(420));
+    assert_eq!(ask(ALLOCATE, &[&udp, &EvenPort::new(true)]), Refused(508));
+    assert_eq!(ask(ALLOCATE, &[&udp, &DontFragment::new()]), Refused(420));
     assert_eq!(ask(CONNECT, &[]), Refused(400));
     let mut peer = bed.allocate(peer);
     assert_eq!(bed.ask(&mut peer, Permit((Ipv6Addr::LOCALHOST, 1).into())), Refused(443));
@@ -257,6 +258,7 @@ fn revocation_ends_the_tickets_and_allocations_of_a_device_or_an_account() {
 fn an_account_has_256_allocations_over_all_its_tickets() {
     let mut bed = TestBed::new(limits(), 14);
     let pairs: Vec<_> = (0..128).map(|_| bed.pair(1)).collect();
+    assert!(pairs.iter().all(|(one, _)| one.relayed.port().is_multiple_of(2)));
     let (further, foreign) = (bed.ticket(1), bed.ticket(2));
     assert_eq!(bed.try_allocate(&further), Refused(486));
     assert!(matches!(bed.try_allocate(&foreign), Allocated(_)));
