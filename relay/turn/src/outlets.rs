@@ -21,7 +21,7 @@ const MAX_QUEUED: usize = 128;
 /// Maximum number of streams without an allocation. A further one displaces the oldest.
 const MAX_NEWCOMERS: usize = 512;
 /// Maximum number of streams without an allocation from one address. A further one is refused.
-const MAX_NEWCOMERS_OF_ADDRESS: usize = 100;
+pub(crate) const MAX_NEWCOMERS_OF_ADDRESS: usize = 100;
 
 /// A UDP socket that reports the local address of each packet, and can send from it.
 pub(crate) struct Datagrams {
@@ -62,8 +62,26 @@ struct Streams {
     last: u64,
     /// Removing a queue ends its stream.
     queues: HashMap<u64, mpsc::Sender<Vec<u8>>>,
-    /// The streams that have had no allocation yet, with their networks, oldest first.
+    /// The streams that have no allocation, with their networks, oldest first.
     newcomers: VecDeque<(u64, IpAddr)>,
+}
+
+impl Streams {
+    /// Returns whether the stream may stay.
+    fn add_newcomer(&mut self, id: u64, from: IpAddr) -> bool {
+        let from = subnet(from);
+        if self.newcomers.iter().filter(|(_, other)| *other == from).count() >= MAX_NEWCOMERS_OF_ADDRESS {
+            self.queues.remove(&id);
+            return false;
+        }
+        if self.newcomers.len() >= MAX_NEWCOMERS
+            && let Some((oldest, _)) = self.newcomers.pop_front()
+        {
+            self.queues.remove(&oldest);
+        }
+        self.newcomers.push_back((id, from));
+        true
+    }
 }
 
 impl Outlets {
@@ -87,20 +105,16 @@ impl Outlets {
 
     /// Registers a new stream, and returns its number and its queue. Returns `None` if its address has too many.
     pub(crate) fn open(&self, from: IpAddr) -> Option<(u64, mpsc::Receiver<Vec<u8>>)> {
-        let (mut streams, from) = (self.streams.lock(), subnet(from));
-        if streams.newcomers.iter().filter(|(_, other)| *other == from).count() >= MAX_NEWCOMERS_OF_ADDRESS {
-            return None;
-        }
-        if streams.newcomers.len() >= MAX_NEWCOMERS
-            && let Some((oldest, _)) = streams.newcomers.pop_front()
-        {
-            streams.queues.remove(&oldest);
-        }
+        let mut streams = self.streams.lock();
         streams.last += 1;
         let (id, (sender, receiver)) = (streams.last, mpsc::channel(MAX_QUEUED));
         streams.queues.insert(id, sender);
-        streams.newcomers.push_back((id, from));
-        Some((id, receiver))
+        streams.add_newcomer(id, from).then_some((id, receiver))
+    }
+
+    /// Records that a stream has given up its allocation. It ends if its address has too many without one.
+    pub(crate) fn demote(&self, id: u64, from: IpAddr) {
+        self.streams.lock().add_newcomer(id, from);
     }
 
     /// Records that a stream has an allocation, and so counts against an account.

@@ -177,9 +177,14 @@ impl TurnServer {
             padded[..HEAD].copy_from_slice(&head);
             reader.read_exact(&mut padded[HEAD..]).await?;
             self.handle(route, &padded[..length]);
-            if !is_established && self.switch.has_allocation(&route) {
-                self.outlets.establish(id);
-                is_established = true;
+            // Each stream counts either against an account or against its address.
+            if !packet::is_channel_data(&head) && is_established != self.switch.has_allocation(&route) {
+                is_established = !is_established;
+                if is_established {
+                    self.outlets.establish(id);
+                } else {
+                    self.outlets.demote(id, route.remote.ip());
+                }
             }
         }
         Ok(())
@@ -225,6 +230,7 @@ mod tests {
 
     use super::*;
     use crate::client::{Client, Command, Event};
+    use crate::outlets::MAX_NEWCOMERS_OF_ADDRESS;
     use crate::switch::Limits;
     use crate::test_bed::{account, device};
 
@@ -329,6 +335,23 @@ mod tests {
         assert_eq!((sender.ask(Command::Refresh(600)).await, start.elapsed()), (Event::Done, Duration::ZERO));
         sleep(2 * STREAM_TIMEOUT).await;
         assert_eq!(deaf.closing().await, Duration::ZERO);
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn a_stream_that_gives_up_its_allocation_counts_against_its_address_again() {
+        let server = server(Listeners::default());
+        let ticket = server.switch.issue(account(1), device(1)).unwrap();
+        let mut streams = Vec::new();
+        for _ in 0..=MAX_NEWCOMERS_OF_ADDRESS {
+            let mut stream = StreamClient::connect(&server, Client::new(&ticket));
+            stream.allocate().await;
+            streams.push(stream);
+        }
+        for stream in &mut streams {
+            assert_eq!(stream.ask(Command::Refresh(0)).await, Event::Done);
+        }
+        assert_eq!(streams[MAX_NEWCOMERS_OF_ADDRESS].closing().await, Duration::ZERO);
+        assert_eq!(streams[0].closing().await, STREAM_TIMEOUT);
     }
 
     /// Linux would answer from 127.0.0.1, whichever loopback address was asked.
