@@ -79,10 +79,9 @@ impl Links {
     }
 
     /// Begins an offer to a device that asks for one.
-    pub(super) fn take_join(&mut self, peer: Participant, join: CallJoin, own_ticket: Option<&TurnTicket>) {
+    pub(super) fn take_join(&mut self, peer: Participant, join: CallJoin) {
         if !join.linked.contains(&self.entry.session) {
-            let tickets = [own_ticket.cloned(), join.ticket];
-            self.replace(peer, join.session, join.is_private, tickets);
+            self.replace(peer, join.session, join.is_private, [None, join.ticket]);
         }
     }
 
@@ -168,13 +167,19 @@ impl Links {
         ))
     }
 
-    /// Chooses the TURN servers of the new links whose relays are known by now.
+    /// Chooses the TURN servers of the new links whose relays are known by now. An offer also waits for a fresh ticket.
     pub(super) fn choose_servers(&mut self, me: &Participant, paths: &Paths) {
         for link in self.all.values_mut().filter(|link| link.servers.is_none()) {
             let (Some(own_urls), Some(peer_urls)) = (paths.urls(&me.home), paths.urls(&link.peer.home))
             else {
                 continue;
             };
+            if link.offers {
+                if !paths.is_fresh() {
+                    continue;
+                }
+                link.own_ticket = paths.ticket().cloned();
+            }
             let own = ice_server(own_urls, link.own_ticket.as_ref());
             let is_allowed = !self.entry.is_private || own_urls == peer_urls;
             let foreign = ice_server(peer_urls, link.peer_ticket.as_ref()).filter(|_| is_allowed);

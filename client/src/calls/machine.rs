@@ -52,9 +52,9 @@ impl Machine {
 
     pub(crate) fn set_online(&mut self, is_online: bool, now: Millis) {
         self.is_online = is_online;
+        // The relay may be restarted meanwhile, and then forgets its tickets.
+        self.paths.outdate();
         if is_online && let Some(own) = self.own.as_mut().filter(|own| own.is_active()) {
-            // The relay may have been restarted, and have forgotten its tickets.
-            self.paths.outdate();
             own.resume(now);
         }
     }
@@ -148,7 +148,7 @@ impl Machine {
         }
         if let Some(own) = self.own.as_mut().filter(|own| own.is_active() && own.chat == chat) {
             let around = Around { me: &self.me, heard: &self.heard, now };
-            own.take(&around, from, input, self.paths.ticket(), &mut self.outbox);
+            own.take(&around, from, input, &mut self.outbox);
         }
     }
 

@@ -4,7 +4,6 @@ use std::collections::BTreeMap;
 
 use posthouse_spec::call::{CallAction, CallBeacon, CallJoin, CallLeave, CallSignal};
 use posthouse_spec::limits::MAX_CALL_DEVICES;
-use posthouse_spec::turn::TurnTicket;
 use posthouse_spec::{AccountId, CallId, CallSession, DeviceId, Millis};
 
 use super::links::Links;
@@ -158,14 +157,7 @@ impl Session {
         (self.beacon_due, self.repair_ms) = (now, REPAIR_MS[0]);
     }
 
-    pub(super) fn take(
-        &mut self,
-        around: &Around<'_>,
-        from: Participant,
-        input: Input,
-        ticket: Option<&TurnTicket>,
-        outbox: &mut Outbox,
-    ) {
+    pub(super) fn take(&mut self, around: &Around<'_>, from: Participant, input: Input, outbox: &mut Outbox) {
         match input {
             Input::Beacon(beacon) if beacon.call < self.call => {
                 if std::mem::take(&mut self.is_caller) {
@@ -174,7 +166,7 @@ impl Session {
                 (self.call, self.beacon_due) = (beacon.call, around.now);
                 self.join_soon(around.now);
             }
-            Input::Join(call, join) if call == self.call => self.links.take_join(from, join, ticket),
+            Input::Join(call, join) if call == self.call => self.links.take_join(from, join),
             Input::Link(signal) => self.links.take_signal(around.me.device, from, signal),
             Input::Leave(call, leave) => {
                 self.links.remove(from.device, Some(leave.session));

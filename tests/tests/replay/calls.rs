@@ -232,8 +232,10 @@ fn a_removed_member_and_a_revoked_device_are_cut_off() {
             "a mere member learns the address"
         );
 
-        // Cara's app never learns of her removal, and so goes on as if she were a member.
+        // Cara learns of her removal late. Meanwhile she asks for new links, in an epoch in which she was a member.
         world.cut("a", "c");
+        world.cut("b", "c");
+        world.wait(1).await;
         world.try_change("olga", &group, "remove", "cara").await.expect("an owner may");
         pass(world, 1_000).await;
         assert!(session(world, "cara").is_some());
@@ -241,11 +243,16 @@ fn a_removed_member_and_a_revoked_device_are_cut_off() {
         links(world, "cara")
             .iter()
             .for_each(|(link, _)| world["cara"].client.calls().reconnect(own.session, link.number));
-        for _ in 0..10 {
+        for second in 0..60 {
+            if second == 5 {
+                world.restore_links();
+            }
             assert_eq!([links(world, "olga").len(), links(world, "phone").len()], [1, 1]);
             pass(world, 1_000).await;
         }
         assert!(are_linked(world, "olga", "phone"));
+        assert_eq!(end(world, "cara"), Some(CallEnd::Removed));
+        assert!(try_call(world, "cara", &chat).await.is_err(), "she can return");
 
         world.revoke("bob", "phone").await;
         pass(world, 1_000).await;
