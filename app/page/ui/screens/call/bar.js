@@ -12,7 +12,8 @@ import {cameraToggle, leaveButton, microphoneToggle, screenToggle} from './butto
 import {othersIn, progressText} from './people.js';
 
 export class CallBar {
-  #progress = h('span.call-progress');
+  /** A screen reader would repeat the name of the button each second. */
+  #progress = h('span.call-progress', {'aria-hidden': 'true'});
   #picture = new Picture();
   /** The device whose camera is shown: the last that has spoken. */
   #shown = '';
@@ -31,9 +32,9 @@ export class CallBar {
     this.#camera = cameraToggle(session);
     this.#screen = screenToggle(session);
     const name = nameText(session.target.name);
-    const props = {'title': t('call.return'), 'aria-label': t('call.return')};
-    const content = [icon('phone'), this.#picture.element, h('strong', {}, name), this.#progress];
-    const back = plainButton('call-return', expand, props, content);
+    const purpose = h('span.hidden-text', {}, t('call.return'));
+    const content = [purpose, icon('phone'), this.#picture.element, h('strong', {}, name), this.#progress];
+    const back = plainButton('call-return', expand, {title: t('call.return')}, content);
     this.element = h('section.call-bar', {'aria-label': t('call.with', {who: name})}, [
       back,
       [this.#screen, this.#camera, this.#microphone].map(({element}) => element),
