@@ -23,6 +23,12 @@ async fn api(relay: &RelayProcess) -> Result<RelayApi> {
     RelayApi::at(&relay.http_url(), DOMAIN).await
 }
 
+async fn sign_up(api: &RelayApi) -> Result<LoadClient> {
+    let mut user = LoadClient::register(api, "anna").await?;
+    user.login().await?;
+    Ok(user)
+}
+
 /// Returns the TURN URLs of the relay's manifest.
 fn urls(api: &RelayApi) -> Result<Vec<TurnUrl>> {
     let urls = api.manifest().turn.as_ref().context("the manifest has no TURN URLs")?;
@@ -72,7 +78,7 @@ async fn a_third_party_client_calls_over_udp_and_tcp() -> Result<()> {
     network.start(DOMAIN).await?;
     let relay = network.relay(DOMAIN);
     let api = api(relay).await?;
-    let (urls, anna) = (urls(&api)?, LoadClient::register(&api, "anna").await?);
+    let (urls, anna) = (urls(&api)?, sign_up(&api).await?);
     ensure!(urls.iter().map(|url| url.transport).eq([TurnTransport::Udp, TurnTransport::Tcp]), "{urls:?}");
     let ticket = ticket(&reqwest::Client::new(), &relay.http_url(), &anna).await?;
     call_each(&uclient, &urls, &ticket).await?;
@@ -90,7 +96,7 @@ async fn the_https_port_also_carries_turn_even_if_the_other_port_is_taken() -> R
     let mut network = Network::new()?;
     network.start(DOMAIN).await?;
     let relay = network.relay(DOMAIN);
-    let anna = LoadClient::register(&api(relay).await?, "anna").await?;
+    let anna = sign_up(&api(relay).await?).await?;
 
     let pair = rcgen::generate_simple_self_signed(vec!["127.0.0.1".into()])?;
     for (name, pem) in [("CERTIFICATE", pair.cert.pem()), ("KEY", pair.signing_key.serialize_pem())] {
@@ -148,7 +154,7 @@ async fn coturn_with_the_documented_configuration_accepts_the_tickets() -> Resul
     relay.set_variable("POSTHOUSE_CALLS_TURN_URLS", &format!("turn:{address},turn:{address}?transport=tcp"));
     relay.start().await?;
     let api = api(relay).await?;
-    let (urls, anna) = (urls(&api)?, LoadClient::register(&api, "anna").await?);
+    let (urls, anna) = (urls(&api)?, sign_up(&api).await?);
     ensure!(urls.len() == 2 && urls.iter().all(|url| url.port == address.port()), "{urls:?}");
     call_each(&uclient, &urls, &ticket(&reqwest::Client::new(), &relay.http_url(), &anna).await?).await?;
 
