@@ -11,6 +11,9 @@ import './cleanup.mjs';
 
 export const setup = JSON.parse(process.env.SETUP);
 const relays = new Map(setup.relays);
+/** The `client` and `desktop` programs of the people who do not use those of `setup`, by name. */
+export const programs = new Map();
+const programsOf = (name) => programs.get(name) ?? setup;
 const answers = createInterface({input: process.stdin})[Symbol.asyncIterator]();
 
 /** Chromium reads only the last `--disable-features`, so the second part repeats those of Playwright. */
@@ -52,11 +55,11 @@ export const ARGS = [
   ...(process.getuid() === 0 ? ['--no-sandbox'] : []),
 ];
 
-export const browser = await chromium.launch({
-  executablePath: setup.chromium,
-  args: ARGS,
-  ignoreDefaultArgs: ['--hide-scrollbars'],
-});
+/** Starts a Chromium, with further arguments. */
+export const launchBrowser = (executablePath, args = []) =>
+  chromium.launch({executablePath, args: [...ARGS, ...args], ignoreDefaultArgs: ['--hide-scrollbars']});
+
+export const browser = await launchBrowser(setup.chromium);
 
 /** Widths of the window in the pictures of a review, pixels. */
 const WIDTHS = (process.env.SIZES ?? '400,1200,1920').split(',').map(Number);
@@ -71,10 +74,10 @@ const MIN_TARGET = 44;
 
 const PASSPHRASE = 'correct horse';
 
-/** Asks the test for something, such as `stop a.localhost`. */
+/** Asks the test for something, such as `stop a.localhost`, and returns its answer. */
 export async function ask(request) {
   console.log(`!${request}`);
-  await answers.next();
+  return (await answers.next()).value;
 }
 
 /** The environment of the programs of one person. */
@@ -196,7 +199,7 @@ export async function review(page, name) {
 
 /** Runs `posthouse` for a person, and returns its JSON lines. */
 export async function run(name, args, input = '') {
-  const child = spawn(setup.client, ['--json', ...args], {env: environment(name), stdio: ['pipe', 'pipe', 'inherit']});
+  const child = spawn(programsOf(name).client, ['--json', ...args], {env: environment(name), stdio: ['pipe', 'pipe', 'inherit']});
   child.stdin.end(input);
   const lines = [];
   for await (const line of createInterface({input: child.stdout})) lines.push(JSON.parse(line));
@@ -221,6 +224,7 @@ export async function does(name, ...args) {
 export class Person {
   /** The only host that the page asks, beside the relays of a web app. */
   host = 'posthouse.localhost';
+  browser = browser;
 
   constructor(name, relay) {
     this.name = name;
@@ -232,7 +236,7 @@ export class Person {
   /** Starts the program without a page. */
   async launch(options = {}, home = this.name) {
     this.env = {...environment(home), ...options.env};
-    this.program = spawn(setup.desktop, ['--no-window', ...(options.args ?? [])], {
+    this.program = spawn(programsOf(this.name).desktop, ['--no-window', ...(options.args ?? [])], {
       env: this.env,
       stdio: ['ignore', 'pipe', 'inherit'],
     });
@@ -248,7 +252,7 @@ export class Person {
   async start(options = {}, home = this.name) {
     await this.launch(options, home);
     if (!options.context && this.context) return this;
-    this.context = await browser.newContext({
+    this.context = await this.browser.newContext({
       viewport: {width: 1200, height: 800},
       locale: options.locale ?? 'en-GB',
       colorScheme: options.colors ?? 'light',
