@@ -226,7 +226,9 @@ async function released(cast) {
     return (await history('After the call')).slice(before.length, -1).map(({text}) => text);
   }
 
-  console.log('Carol sees one line for a call to her, and one for a call of the others in a group at the released relay');
+  console.log(
+    'Carol sees one line for a call to her, and one for a call of the others in a group at the released relay',
+  );
   const direct = await shown('carol', bob.alias, async () => {
     await dial(bob);
     await bob.sees('Voice call');

@@ -18,7 +18,8 @@ const BARE_URL = 'http://bare.localhost/';
 const attempts = Number(process.argv[2]);
 const samples = new Map();
 const note = (name, value) => samples.set(name, [...(samples.get(name) ?? []), value]);
-const percentile = (name, share) => samples.get(name).toSorted((a, b) => a - b)[Math.ceil(samples.get(name).length * share) - 1];
+const percentile = (name, share) =>
+  samples.get(name).toSorted((a, b) => a - b)[Math.ceil(samples.get(name).length * share) - 1];
 
 /** Clicks a button from within its page, and returns the time. */
 const click = (button) =>
@@ -142,7 +143,9 @@ await play(async (cast) => {
     await bareCall(caller, callee, configuration, prefix);
     const last = (name) => samples.get(name).at(-1);
     const [ours, bare] = [last(`${prefix}accept_to_sound_ms`), last(`${prefix}bare_accept_to_sound_ms`)];
-    console.log(`call ${attempt + 1}: rings after ${last('click_to_ring_ms')} ms, sound after ${ours} ms, bare ${bare} ms`);
+    console.log(
+      `call ${attempt + 1}: rings after ${last('click_to_ring_ms')} ms, sound after ${ours} ms, bare ${bare} ms`,
+    );
   }
 
   const figures = {attempts, connected, round_trip_ms: 4 * DELAY};

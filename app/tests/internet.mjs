@@ -82,7 +82,11 @@ export class Site {
 
   /** Lets the router drop outgoing packets, unless they match an expression of nftables. */
   allowOnly(match) {
-    this.#setChain('firewall', 'type filter hook forward priority -5;', `iifname lan ${match} accept\niifname lan drop`);
+    this.#setChain(
+      'firewall',
+      'type filter hook forward priority -5;',
+      `iifname lan ${match} accept\niifname lan drop`,
+    );
   }
 
   /** Lets the router forward ports to the machine, such as `tcp dport 443`. */

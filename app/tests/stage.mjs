@@ -199,7 +199,10 @@ export async function review(page, name) {
 
 /** Runs `posthouse` for a person, and returns its JSON lines. */
 export async function run(name, args, input = '') {
-  const child = spawn(programsOf(name).client, ['--json', ...args], {env: environment(name), stdio: ['pipe', 'pipe', 'inherit']});
+  const child = spawn(programsOf(name).client, ['--json', ...args], {
+    env: environment(name),
+    stdio: ['pipe', 'pipe', 'inherit'],
+  });
   child.stdin.end(input);
   const lines = [];
   for await (const line of createInterface({input: child.stdout})) lines.push(JSON.parse(line));
