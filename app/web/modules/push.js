@@ -18,14 +18,15 @@ const PEEK_TIME = 8000;
  * logs in, and the phones of a group may share the limit of one address.
  */
 const RING_PAUSE = 10_000;
-/** Time after which a call is no longer followed, milliseconds. Chromium ends the answer to a push message after 90 seconds. */
+/** Time after which a call is no longer followed, milliseconds. Chromium ends a push event after 90 seconds. */
 const MAX_RING_TIME = 70_000;
 /** The tag of "New message". */
 const FALLBACK = 'wake';
 /** The tag of the notification that says that there is nothing new. */
 const NO_NEWS = 'no-news';
 
-/** @typedef {{title: string, body: string, tag: string, data: {profile: string, chat?: string, rings?: boolean}}} Content */
+/** @typedef {{profile: string, chat?: string, rings?: boolean}} Subject */
+/** @typedef {{title: string, body: string, tag: string, data: Subject}} Content */
 /** @typedef {{text: string, noNews?: string, unread: number, pushed?: Record<string, number>}} AppNote */
 
 /** Push messages are answered one after the other, so that no message is announced twice. */

@@ -48,7 +48,7 @@ pub(crate) fn follow(app: App) -> impl Future<Output = ()> {
                 None => Some(events.next().await),
             };
             let steps = match next {
-                Some(Some(event)) => calls.take(event, began.elapsed()),
+                Some(Some(event)) => calls.take(chat_of(&event), event, began.elapsed()),
                 Some(None) => return,
                 None => calls.settle(began.elapsed()),
             };

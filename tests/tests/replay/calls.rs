@@ -3,13 +3,17 @@
 use std::collections::BTreeSet;
 use std::time::Duration;
 
+use axum::http::HeaderMap;
 use posthouse_client::{
     CallEnd, CallError, CallLink, CallOptions, CallOutcome, CallState, CallsState, ChatNotice, Conversation,
-    ConversationFlag, OldDevices, OwnCall,
+    ConversationFlag, Event, OldDevices, OwnCall,
 };
 use posthouse_spec::CallId;
+use posthouse_spec::client::http::{WakeSettings, WakeSetup, WakeTarget};
 use rand::rngs::StdRng;
 use rand::{RngExt as _, SeedableRng as _};
+use tokio::net::TcpListener;
+use tokio::sync::mpsc;
 
 use crate::bed::machine::{is_inside, run, test_name};
 use crate::bed::{World, story};
@@ -207,6 +211,105 @@ fn only_a_live_call_of_a_welcome_caller_rings() {
             state(world, "bob").calls.is_empty() && state(world, "phone").calls.is_empty(),
             "a blocked person calls"
         );
+    });
+}
+
+/// Closes the phone, and lets its relay wake it for each message. Returns a function that takes the TTLs of the wake-ups so far.
+async fn close_phone(world: &mut World) -> impl FnMut() -> Vec<String> + use<> {
+    let listener = TcpListener::bind("127.0.2.1:8000").await.expect("the address is free");
+    let (pushes, mut pushed) = mpsc::unbounded_channel();
+    let record = move |headers: HeaderMap| {
+        pushes.send(headers["ttl"].to_str().expect("a number").to_owned()).expect("the test runs");
+        std::future::ready(())
+    };
+    tokio::spawn(axum::serve(listener, axum::Router::new().fallback(record)).into_future());
+    let target = WakeTarget::WebPush { endpoint: "http://127.0.2.1:8000/up".into(), key: None, secret: None };
+    let mut setup: WakeSetup =
+        WakeSettings { target, every_minutes: 0, quiet: Vec::new(), never: Vec::new() }.into();
+    setup.each = true;
+    world["phone"].client.set_up_wake(&setup).await.expect("the relay takes it");
+    world.wait(10).await;
+    world.offline("phone").await;
+    move || std::iter::from_fn(|| pushed.try_recv().ok()).collect()
+}
+
+/// Returns what a peek of the phone makes of the last call: its state, and its outcome.
+async fn peek(world: &mut World) -> Option<(Option<CallState>, CallOutcome)> {
+    world.peek("phone").await.events.into_iter().rev().find_map(|peeked| match peeked.event {
+        Event::Message(message) => match message.notice? {
+            ChatNotice::Call { outcome, .. } => Some((peeked.call, outcome)),
+            _ => None,
+        },
+        _ => None,
+    })
+}
+
+#[test]
+fn a_call_wakes_a_closed_phone_once_and_again_only_if_the_phone_does_not_look() {
+    story(async |world| {
+        let (_, bob) = two_people(world).await;
+        let mut pushes = close_phone(world).await;
+        call(world, "alice", &bob).await;
+        assert_eq!(pushes(), ["45"]);
+        assert_eq!(peek(world).await, Some((Some(CallState::Ringing), CallOutcome::Missed)));
+        pass(world, 180_000).await;
+        assert!(pushes().is_empty());
+        assert_eq!(peek(world).await, Some((None, CallOutcome::Missed)));
+
+        call(world, "alice", &bob).await;
+        pass(world, 50_000).await;
+        assert_eq!(pushes(), ["45"]);
+        pass(world, 180_000).await;
+        assert_eq!(pushes(), ["14400"]);
+    });
+}
+
+#[test]
+fn a_peek_finds_a_call_ringing_only_while_a_running_device_would_ring() {
+    story(async |world| {
+        let (alice, bob) = two_people(world).await;
+        let _pushes = close_phone(world).await;
+        let (rings, missed) =
+            (Some((Some(CallState::Ringing), CallOutcome::Missed)), Some((None, CallOutcome::Missed)));
+        call(world, "alice", &bob).await;
+        assert_eq!(peek(world).await, rings);
+        hang_up(world, "alice");
+        pass(world, 1_000).await;
+        assert_eq!(peek(world).await, missed);
+
+        world.log(
+            "Bob answers at his desk, and the signals outnumber the messages that a peek reads of a room",
+        );
+        call(world, "alice", &bob).await;
+        call(world, "bob", &alice).await;
+        for _ in 0..8 {
+            let own = session(world, "bob").expect("he is in the call");
+            world["bob"].client.calls().reconnect(own.session, links(world, "bob")[0].0.number);
+            pass(world, 5_000).await;
+        }
+        assert_eq!(peek(world).await, Some((None, CallOutcome::Answered)));
+        hang_up(world, "alice");
+        pass(world, 1_000).await;
+
+        world.log("the caller's app crashes, so only the age of the call ends it");
+        call(world, "alice", &bob).await;
+        world.offline("alice").await;
+        world.wait(50).await;
+        assert_eq!(peek(world).await, rings);
+        world.wait(15).await;
+        assert_eq!(peek(world).await, missed);
+
+        world.online("alice").await;
+        world["bob"]
+            .client
+            .set_conversation_flag(&alice, ConversationFlag::Muted(None), true)
+            .await
+            .expect("a chat");
+        call(world, "alice", &bob).await;
+        assert_eq!(peek(world).await, Some((Some(CallState::Running), CallOutcome::Missed)));
+        world["bob"].client.block(&world["alice"].alias().await).await.expect("a contact");
+        pass(world, 2_000).await;
+        assert_eq!(peek(world).await, missed);
     });
 }
 

@@ -6,8 +6,6 @@ use std::time::Duration;
 
 use serde_json::{Value, json};
 
-use super::chat_of;
-
 /// The `type` that [`describe`](super::describe) takes for a ringing call.
 pub(super) const RINGING: &str = "ringing";
 /// The same for a call that can be joined, but has not rung.
@@ -49,12 +47,13 @@ struct Call {
 }
 
 impl Calls {
-    /// Takes an event of the service. An event that is not about a call is passed on, unless it would replace a ringing notification.
-    pub(super) fn take(&mut self, event: Value, now: Duration) -> Vec<Step> {
+    /// Takes an event of the service, with the key of its chat. An event that is not about a call is passed on, unless it would replace a
+    /// ringing notification.
+    pub(super) fn take(&mut self, chat: String, event: Value, now: Duration) -> Vec<Step> {
         match event["type"].as_str() {
             Some("calls") => return self.reconcile(&event, now),
             Some("message") if event["content"] == "call" => {
-                let call = self.open.entry(chat_of(&event)).or_default();
+                let call = self.open.entry(chat).or_default();
                 if call.ringing.is_none() {
                     (call.has_rung, call.since) = (false, now);
                 }
@@ -73,7 +72,7 @@ impl Calls {
                     .filter(|call| call.ringing.is_none())
                     .for_each(|call| call.since = now);
             }
-            _ if self.open.get(&chat_of(&event)).is_some_and(|call| call.ringing.is_some()) => {}
+            _ if self.open.get(&chat).is_some_and(|call| call.ringing.is_some()) => {}
             _ => return vec![Step::Tell(event)],
         }
         Vec::new()
@@ -143,6 +142,10 @@ impl Calls {
     }
 }
 
+fn chat_of(entry: &Value) -> String {
+    entry["chat"].as_str().unwrap_or_default().to_owned()
+}
+
 /// Returns the event for a ringing call of a snapshot, with the fields that name the sender of a message.
 fn ring(entry: &Value, names: &Value) -> Value {
     let caller = entry["caller"].as_str().and_then(|caller| names.get(caller));
@@ -179,7 +182,7 @@ mod tests {
             let now = Duration::from_secs(second);
             let mut steps = Vec::new();
             for (_, event) in events.iter().filter(|(at, _)| *at == second) {
-                steps.extend(calls.take(event.clone(), now));
+                steps.extend(calls.take(chat_of(event), event.clone(), now));
             }
             if calls.deadline().is_some_and(|deadline| deadline <= now) {
                 steps.extend(calls.settle(now));

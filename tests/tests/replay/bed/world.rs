@@ -6,8 +6,8 @@ use std::ops::Index;
 use std::time::Duration;
 
 use posthouse_client::{
-    Client, ClientError, Conversation, DirectoryKind, Move, NewDevice, NewRoom, OfferLink, OldDevices,
-    ProfileChange, Recovery, RoomChange, RoomState,
+    Client, ClientError, Conversation, DirectoryKind, Move, NewDevice, NewRoom, OfferLink, OldDevices, Peek,
+    PeekPosition, Peeked, ProfileChange, Recovery, RoomChange, RoomState,
 };
 use posthouse_spec::room::{Role, RoomKind, Suite};
 use posthouse_spec::{Alias, RoomId};
@@ -253,6 +253,17 @@ impl World {
     pub(crate) async fn offline(&mut self, name: &str) {
         self.log(format_args!("{name} is offline"));
         self.devices.get_mut(name).expect("a device").disconnect().await;
+    }
+
+    /// Peeks at the mailbox of a device that is offline, as its service worker would.
+    pub(crate) async fn peek(&mut self, name: &str) -> Peeked {
+        let device = self.devices.get_mut(name).expect("a device");
+        device.client.clone().close().await.expect("the vault closes");
+        let (profile, unlock) = Device::vault(name);
+        let peeked = Peek::new(profile, unlock, PeekPosition::default()).run(Duration::from_secs(3)).await;
+        let (profile, unlock) = Device::vault(name);
+        device.client = Client::open(&profile, unlock).await.expect("the vault opens");
+        peeked.expect("the relay answers")
     }
 
     /// Connects the device that an earlier run has left.
