@@ -341,7 +341,7 @@ fn a_removed_member_and_a_revoked_device_are_cut_off() {
         world.wait(1).await;
         world.try_change("olga", &group, "remove", "cara").await.expect("an owner may");
         pass(world, 1_000).await;
-        assert!(session(world, "cara").is_some());
+        assert_eq!(end(world, "cara"), None);
         let own = session(world, "cara").expect("a session");
         links(world, "cara")
             .iter()
