@@ -4,7 +4,9 @@ import assert from 'node:assert/strict';
 import {test} from 'node:test';
 import {Mesh} from '../../ui/call/mesh.js';
 
-const SDP = ['v=0', 'm=audio 9', 'm=video 9', 'm=video 9', 'm=application 9', ''].join('\r\n');
+const SDP = ['v=0', 'm=audio 9', 'a=rtpmap:111 opus/48000/2', 'm=video 9', 'm=video 9', 'm=application 9', ''].join(
+  '\r\n',
+);
 const STATUS = {muted: false, paused: false, camera: false, screen: false, epoch: 1};
 
 class Connection {

@@ -68,10 +68,16 @@ test('a description hides who speaks, whatever the peer has asked for', () => {
   const audio = ['m=audio 9', 'a=extmap:1 urn:ietf:params:rtp-hdrext:ssrc-audio-level', 'a=rtpmap:109 opus/48000/2'];
   const rest = ['m=video 9', 'a=fmtp:97 apt=96', 'm=video 9', 'm=application 9'];
   const lines = checkedDescription([...audio, 'a=fmtp:109 usedtx=1', ...rest].join('\n')).split('\r\n');
-  const parameters = 'a=fmtp:109 minptime=10;useinbandfec=1;cbr=1;usedtx=0';
+  const parameters = 'a=fmtp:109 useinbandfec=1;usedtx=0;cbr=1';
   assert.deepEqual(lines, [audio[0], audio[2], parameters, ...rest, '']);
   for (const wrong of [[], rest, [...audio, ...rest, 'm=audio 9'], [...rest, ...audio]])
     assert.throws(() => checkedDescription(wrong.join('\r\n')), /other media sections/);
+});
+
+test('a description of Firefox loses the feedback for codecs that it does not offer', () => {
+  const video = ['m=video 0 UDP/TLS/RTP/SAVPF 120 124', 'a=rtcp-fb:120 nack', 'a=rtcp-fb:121 nack'];
+  const offer = ['m=audio 9', 'a=rtpmap:109 opus/48000/2', ...video, ...video, 'm=application 0'].join('\r\n');
+  assert.deepEqual(checkedDescription(offer).match(/rtcp-fb:\d+/g), ['rtcp-fb:120', 'rtcp-fb:120']);
 });
 
 test('a status of a peer has only values of the right types', () => {
