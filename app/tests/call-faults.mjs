@@ -135,8 +135,8 @@ async function people(alice, bob, carol) {
   });
 
   await step('both call at once', async () => {
-    // Neither learns of the other's call before their own has begun.
     await alice.page.locator('.call-banner').waitFor({state: 'hidden'});
+    const lines = await alice.page.locator('.call-line').count();
     const buttons = await Promise.all(
       [alice, bob].map(({page}) => page.locator('.head').getByLabel('Voice call').elementHandle()),
     );
@@ -144,6 +144,8 @@ async function people(alice, bob, carol) {
     await hearEachOther(alice, bob);
     for (const person of [alice, bob]) await rings(person.page, false);
     await hangUp(bob, alice);
+    for (const {page} of [alice, bob])
+      await until(async () => (await page.locator('.call-line').count()) === lines + 1);
   });
 
   await step('a second call is shown without a sound, and accepting it ends the first', async () => {

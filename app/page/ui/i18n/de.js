@@ -210,7 +210,7 @@ export default {
   'call.private.about':
     'Verbirgt Ihre IP-Adresse vor den anderen im Anruf und vor deren Relays. Anrufe können stärker verzögert sein, und Sie erreichen niemanden an einem anderen Relay, der diese Einstellung ebenfalls nutzt. Sie gilt ab dem nächsten Anruf.',
   'call.problem.both-private':
-    'Sie und {who} nutzen beide „Nur über mein Relay“, an verschiedenen Relays. Eine Seite muss es unter Einstellungen → Anrufe ausschalten.',
+    'Sie und {who} nutzen beide „Nur über mein Relay“, an verschiedenen Relays. Eine Seite muss es unter Einstellungen → Anrufe ausschalten und neu anrufen.',
   'call.problem.no-relay':
     'Sie erreichen {who} nicht, weil kein Relay den Anruf übertragen kann. Bitten Sie die Administration Ihres Relays, Anrufe einzuschalten.',
   'call.reconnecting': 'Wird neu verbunden…',

@@ -205,7 +205,7 @@ export default {
   'call.private.about':
     'Hides your IP address from the people you talk to and from their relays. Calls may have more delay, and you cannot talk to someone at another relay who also uses this setting. It applies from your next call.',
   'call.problem.both-private':
-    'You and {who} both use “Only through my relay”, at different relays. One of you must turn it off in Settings → Calls.',
+    'You and {who} both use “Only through my relay”, at different relays. One of you must turn it off in Settings → Calls, and call again.',
   'call.problem.no-relay':
     "You cannot connect to {who}, because no relay is available to carry the call. Ask your relay's administrator to turn on calls.",
   'call.reconnecting': 'Reconnecting…',

@@ -43,7 +43,7 @@ export class Tile {
     if (signature === this.#signature) return;
     this.#signature = signature;
     const title = isScreen ? t('call.screen.of', {who: nameText(name)}) : nameText(name);
-    this.element.ariaLabel = title;
+    this.element.ariaLabel = this.#label.title = title;
     if (isScreen) return fill(this.#label, h('span', {}, title));
     this.#face.className = `call-face ${colourOf(key)}`;
     fill(this.#face, avatar(key, name.name));
