@@ -35,8 +35,8 @@ const BATCH: usize = 8;
 const BATCH_BUFFER: usize = 64 * 1024;
 /// Size of the system's buffer for sending on a stream, bytes. Late media is useless, so it is better dropped than queued.
 const STREAM_BUFFER: usize = 128 * 1024;
-/// Size of the buffer for reading from a stream, and the size from which no more packets are added to a write, bytes.
-const STREAM_CHUNK: usize = 4 * 1024;
+/// Size of the buffer for reading from a stream, bytes.
+const READ_BUFFER: usize = 4 * 1024;
 
 /// A running TURN server. Clones share it. The UDP ports close when its tasks have ended and the last clone is dropped.
 #[derive(Clone)]
@@ -164,7 +164,7 @@ impl TurnServer {
     }
 
     async fn read_stream(&self, reader: impl AsyncRead + Unpin, id: u64, route: Route) -> io::Result<()> {
-        let mut reader = BufReader::with_capacity(STREAM_CHUNK, reader);
+        let mut reader = BufReader::with_capacity(READ_BUFFER, reader);
         let (mut buffer, mut is_established) = (vec![0; MAX_PACKET], false);
         while !reader.fill_buf().await?.is_empty() {
             let mut head = [0; HEAD];
@@ -204,12 +204,8 @@ async fn write_stream(
     mut writer: impl AsyncWrite + Unpin,
     mut queue: mpsc::Receiver<Vec<u8>>,
 ) -> io::Result<()> {
-    while let Some(mut bytes) = queue.recv().await {
-        while bytes.len() < STREAM_CHUNK
-            && let Ok(next) = queue.try_recv()
-        {
-            bytes.extend_from_slice(&next);
-        }
+    // One write for each packet, because some clients take only the first packet from a TLS record.
+    while let Some(bytes) = queue.recv().await {
         let write = async {
             writer.write_all(&bytes).await?;
             writer.flush().await

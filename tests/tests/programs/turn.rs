@@ -53,8 +53,8 @@ async fn call(
         TurnTransport::Tls => &["-t", "-S"],
     };
     let mut command = tokio::process::Command::new(uclient);
-    // An odd length needs padding in a stream.
-    command.args(["-y", "-c", "-m", "2", "-n", "5", "-l", "1001"]).args(transport).args(options);
+    // An odd length needs padding in a stream. With so short a pause, several packets wait for one stream.
+    command.args(["-y", "-c", "-m", "2", "-n", "5", "-l", "1001", "-z", "1"]).args(transport).args(options);
     command.args(["-u", &ticket.name, "-w", &ticket.password, "-p", &url.port.to_string(), &url.host]);
     let output = command.stdin(Stdio::null()).kill_on_drop(true).output().await?;
     let said = format!("{url} {options:?}:\n{}", String::from_utf8_lossy(&output.stdout));
