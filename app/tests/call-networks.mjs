@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import {spawn} from 'node:child_process';
-import {writeFileSync} from 'node:fs';
+import {readFileSync, writeFileSync} from 'node:fs';
 import {join} from 'node:path';
 import {setTimeout as sleep} from 'node:timers/promises';
 import {opened, sees} from './call-probe.mjs';
@@ -178,19 +178,23 @@ async function killedRelay(cast) {
   return people;
 }
 
+/** Alice's relay uses a coturn with the configuration from the operator's guide, and Bob's has no TURN server. */
 async function coturn(cast) {
   const [site, secret] = [await Site.create('public'), 'only for this test'];
-  const options = `-n --no-cli --no-tls --no-dtls --listening-ip=${site.address} --use-auth-secret --realm=a.example`;
-  const files = ['--log-file=stdout', '--pidfile=coturn.pid', '--userdb=coturn.db'];
-  const args = [...options.split(' '), ...files, `--static-auth-secret=${secret}`];
+  const guide = readFileSync('../../docs/operator/calls.md', 'utf8').match(/```ini\n([^`]*use-auth-secret[^`]*)```/)[1];
+  const configuration = guide.replace(/^ +/gm, '').replace('SECRET', secret).replaceAll('203.0.113.7', site.address);
+  writeFileSync(join(setup.folder, 'turnserver.conf'), configuration);
+  const args = ['-c', './turnserver.conf', '--log-file=stdout', '--pidfile=coturn.pid', '--userdb=coturn.db'];
   spawn(site.wrap('turnserver'), args, {cwd: setup.folder, stdio: 'ignore'});
   writeFileSync(join(setup.folder, 'turn-secret'), `${secret}\n`, {mode: 0o600});
   const urls = ['udp', 'tcp'].map((transport) => `turn:${site.address}?transport=${transport}`);
   const calls = `turn_urls = ${JSON.stringify(urls)}\nturn_secret_file = "turn-secret"`;
   const [alice, bob] = await twoHomes(cast, await twoRelays({calls}, {calls: 'enabled = false'}), strictNat);
-  // Bob reaches coturn with the ticket of another relay. Unlike a relay, it needs an allocation at only one end.
-  const through = (transport) => new RegExp(`^(${transport} ${site.address}|direct)$`);
-  await talk(alice, bob, through('udp'));
+  const through = (transport) => new RegExp(`^${transport} ${site.address}$`);
+  await connect(alice, bob, through('udp'));
+  await keepTalking([alice, bob], 15);
+  assert.equal((await opened(alice.page)).connections, 1);
+  await hangUp(alice, bob);
   for (const person of [alice, bob]) person.site.allowOnly('meta l4proto tcp');
   await talk(bob, alice, through('tcp'));
   return [alice, bob];
