@@ -45,7 +45,7 @@ type IsMoving<'a> = &'a (dyn Fn() -> bool + Sync);
 
 /// Client of this account's relay.
 pub(crate) struct Relay {
-    http: reqwest::Client,
+    http: parking_lot::Mutex<reqwest::Client>,
     /// HTTP client for WebSockets, created on first use.
     upgrades: OnceCell<reqwest::Client>,
     url: RelayUrl,
@@ -76,7 +76,7 @@ struct LoggedIn {
 impl Relay {
     /// Creates a client. Sends nothing.
     pub(crate) fn new(url: RelayUrl) -> Result<Self, ClientError> {
-        let http = system::for_requests(&url)?;
+        let http = parking_lot::Mutex::new(system::for_requests(&url)?);
         Ok(Self {
             http,
             upgrades: OnceCell::new(),
@@ -94,6 +94,18 @@ impl Relay {
     pub(crate) fn with_brief_sessions(mut self) -> Self {
         self.has_brief_sessions = true;
         self
+    }
+
+    fn http(&self) -> reqwest::Client {
+        self.http.lock().clone()
+    }
+
+    /// Lets further requests use new connections. After a change of network, the open ones accept a request and never answer.
+    pub(crate) fn drop_connections(&self) {
+        match system::for_requests(&self.url) {
+            Ok(http) => *self.http.lock() = http,
+            Err(error) => tracing::info!(%error, "the connections to the relay cannot be replaced"),
+        }
     }
 
     /// Returns the HTTP client for WebSockets.
@@ -205,7 +217,7 @@ impl Relay {
     }
 
     fn untimed_request(&self, method: Method, path: &str, body: Option<&impl Serialize>) -> RequestBuilder {
-        let request = self.http.request(method, self.url.http(path));
+        let request = self.http().request(method, self.url.http(path));
         match body {
             Some(body) => request.json(body),
             None => request,
@@ -261,7 +273,7 @@ impl Relay {
 
     /// Deletes something on the relay.
     pub(crate) async fn delete(&self, owner: &Owner, doing: &str, path: &str) -> Result<(), ClientError> {
-        let build = || self.http.delete(self.url.http(path)).timeout(ANSWER_TIMEOUT);
+        let build = || self.http().delete(self.url.http(path)).timeout(ANSWER_TIMEOUT);
         self.with_session(owner, doing, &build, &|| false).await.map(drop)
     }
 
@@ -329,7 +341,7 @@ impl Relay {
                 has_moved.store(true, Ordering::Relaxed);
                 sent(len);
             });
-            self.http.request(Method::PUT, self.url.http(path)).body(body)
+            self.http().request(Method::PUT, self.url.http(path)).body(body)
         };
         let is_moving =
             || has_moved.swap(false, Ordering::Relaxed) || began.elapsed() < system::UNSEEN_UPLOAD;
@@ -345,7 +357,7 @@ impl Relay {
     ) -> Result<BlobStatus, ClientError> {
         let doing = "keep a file";
         let build = || {
-            let request = self.http.request(Method::PUT, self.url.http(&format!("/v1/blobs/{blob}")));
+            let request = self.http().request(Method::PUT, self.url.http(&format!("/v1/blobs/{blob}")));
             request.header(BLOB_TOKEN_HEADER, hex::encode(token.as_bytes()))
         };
         let response = self.with_session(owner, doing, &build, &|| false).await?;
@@ -371,7 +383,7 @@ impl Relay {
             let redirect = if may_redirect { "&redirect=true" } else { "" };
             let build = || {
                 let request =
-                    self.http.request(Method::GET, self.url.http(&format!("{path}{unchecked}{redirect}")));
+                    self.http().request(Method::GET, self.url.http(&format!("{path}{unchecked}{redirect}")));
                 let request = request.header(BLOB_TOKEN_HEADER, hex::encode(token.as_bytes()));
                 if from > 0 { request.header(RANGE, format!("bytes={from}-")) } else { request }
             };

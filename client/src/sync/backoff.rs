@@ -40,6 +40,11 @@ impl Backoff {
         self.failures = 0;
     }
 
+    /// Keeps the next delay at most eight times the first one.
+    pub(super) fn hurry(&mut self) {
+        self.failures = self.failures.min(3 * self.step);
+    }
+
     /// Returns the next delay after a failure.
     pub(super) fn next(&mut self) -> Duration {
         let max = exponential(self.first_ms, MAX_DELAY_MS, (self.failures / self.step).into());
@@ -88,6 +93,8 @@ mod tests {
         let delays: Vec<Duration> = (0..9).map(|_| backoff.next()).collect();
         assert!((125..=250).contains(&delays[0].as_millis()), "{delays:?}");
         assert!((15_000..=30_000).contains(&delays[8].as_millis()), "{delays:?}");
+        backoff.hurry();
+        assert!((1_000..=2_000).contains(&backoff.next().as_millis()));
         backoff.reset();
         assert!(backoff.next().as_millis() <= 250);
     }

@@ -29,6 +29,7 @@ mod imports;
 mod jobs;
 mod key_packages;
 mod large_pictures;
+mod liveness;
 mod lost_state;
 pub(crate) mod mutes;
 mod newcomer_history;
@@ -306,6 +307,10 @@ async fn live(context: &Context, emitter: &Emitter, token: &CancellationToken) -
         }
         if emitter.was_connected() {
             backoff.reset();
+            context.relay.drop_connections();
+        }
+        if context.calls.is_in_call() {
+            backoff.hurry();
         }
         if !pause(emitter, token, &mut backoff, &error).await {
             return Ok(());

@@ -12,6 +12,7 @@ use tokio::sync::mpsc;
 use tokio_util::sync::CancellationToken;
 
 use super::emitter::Emitter;
+use super::liveness::{Liveness, PING_AFTER};
 use super::slots::Slots;
 use super::submit::{Submitter, nothing_to_send};
 use super::upload_wait::{GRACE, UploadWait, has_small_work};
@@ -35,10 +36,6 @@ const TAKE_ITEMS: usize = 512;
 const TAKE_BYTES: usize = 1024 * 1024;
 /// Timeout for the answer to the hello.
 const READY_TIMEOUT: Duration = Duration::from_secs(30);
-/// Silence after which a ping is sent.
-const PING_AFTER: Duration = Duration::from_secs(10);
-/// Silence after which the connection is closed.
-const MAX_SILENCE: Duration = Duration::from_secs(30);
 /// Interval between checks for past epochs whose retention is over.
 const EPOCHS_AFTER: Duration = Duration::from_secs(60 * 60);
 /// Action for error texts.
@@ -94,8 +91,7 @@ pub(super) async fn run(context: &Context, emitter: &Emitter, mode: Mode) -> Res
         caught_up: false,
         online: None,
         held: receive::Held::default(),
-        heard: Instant::now(),
-        pinged: false,
+        liveness: Liveness::heard_now(),
         part_answered: Instant::now(),
         epochs_checked: None,
     };
@@ -232,8 +228,7 @@ struct Connection<'a> {
     caught_up: bool,
     online: Option<Online<'a>>,
     held: receive::Held,
-    heard: Instant,
-    pinged: bool,
+    liveness: Liveness,
     /// Time of the last ping during the transfer of a large item.
     part_answered: Instant,
     /// Time of the last check for expired epochs.
@@ -254,7 +249,7 @@ impl Connection<'_> {
             if ends_when_done && self.is_done(now).await? {
                 return Ok(());
             }
-            let silence = self.heard + if self.pinged { MAX_SILENCE } else { PING_AFTER };
+            let silence = self.liveness.deadline(is_in_call);
             // The wait for slots may end before the one for files, and must not wake this loop again and again.
             let slots_wake = self.slots.wake_at(now).filter(|at| self.files_until.is_none() || *at > now);
             let wakes = [self.submitter.wake_at(), slots_wake, self.files_until.filter(|at| *at > now)];
@@ -264,6 +259,8 @@ impl Connection<'_> {
             // Such a connection ends only when the queue is empty.
             let crowded = full || (ends_when_done && out.capacity() < OUT_QUEUE);
             tokio::select! {
+                // After a pause of this program, an answer that is waiting must count before the deadline does.
+                biased;
                 received = reader.next(&context.relay) => {
                     let received = received?;
                     self.take(received, &mut reader).await?;
@@ -272,7 +269,7 @@ impl Connection<'_> {
                 () = rest::wanted(), if !ends_when_done && !is_in_call => {}
                 // Wakes up when the queue has space again.
                 permits = out.reserve_many(if full { 2 } else { OUT_QUEUE }), if crowded => drop(permits.is_ok()),
-                () = sleep_until(wake) => self.check_silence()?,
+                () = sleep_until(wake) => self.check_silence(is_in_call)?,
             }
         }
     }
@@ -283,8 +280,7 @@ impl Connection<'_> {
         let mut bytes = 0;
         let mut next = Some(first);
         while let Some(received) = next.take() {
-            self.heard = Instant::now();
-            self.pinged = false;
+            self.liveness = Liveness::heard_now();
             match received {
                 Received::Frame(Down::Push(push)) => {
                     bytes += push.item.len();
@@ -378,8 +374,10 @@ impl Connection<'_> {
     /// Deletes the secrets of expired epochs once the mailbox is read, and then at intervals. The interval ends with a sign of life
     /// from the relay, because a device that wakes from a long sleep has unread mail again.
     async fn forget_expired_epochs(&mut self) -> Result<(), ClientError> {
-        if self.caught_up && self.epochs_checked.is_none_or(|checked| self.heard >= checked + EPOCHS_AFTER) {
-            self.epochs_checked = Some(self.heard);
+        if self.caught_up
+            && self.epochs_checked.is_none_or(|checked| self.liveness.heard >= checked + EPOCHS_AFTER)
+        {
+            self.epochs_checked = Some(self.liveness.heard);
             past_epochs::forget_expired(&self.context.vault, clock::now()).await?;
         }
         Ok(())
@@ -410,13 +408,13 @@ impl Connection<'_> {
         Ok(done && (!has_uploads || now >= *self.files_until.get_or_insert_with(|| Instant::now() + GRACE)))
     }
 
-    fn check_silence(&mut self) -> Result<(), ClientError> {
-        let silent_for = self.heard.elapsed();
-        if silent_for >= MAX_SILENCE {
-            return Err(self.context.relay.timed_out(DOING, silent_for));
+    fn check_silence(&mut self, is_in_call: bool) -> Result<(), ClientError> {
+        let (liveness, now) = (&mut self.liveness, Instant::now());
+        if liveness.is_dead(is_in_call, now) {
+            return Err(self.context.relay.timed_out(DOING, liveness.heard.elapsed()));
         }
-        if silent_for >= PING_AFTER && !self.pinged {
-            self.pinged = self.out.try_send(None).is_ok();
+        if liveness.pinged.is_none() && now >= liveness.deadline(is_in_call) {
+            liveness.pinged = self.out.try_send(None).is_ok().then_some(now);
         }
         Ok(())
     }

@@ -47,8 +47,15 @@ pub(crate) async fn own_server(context: &Context) -> Option<IceServer> {
 }
 
 async fn ticket(context: &Context) -> Option<TurnTicket> {
-    let asking = context.relay.ask(&context.owner, "prepare a call", Method::POST, TICKET_PATH, None::<&()>);
-    let TicketResponse { name, password } = patiently(asking).await?;
+    let ask = || context.relay.ask(&context.owner, "prepare a call", Method::POST, TICKET_PATH, None::<&()>);
+    let TicketResponse { name, password } = match timeout(PATIENCE, Box::pin(ask())).await {
+        // The request may have used a connection that has died unnoticed.
+        Err(_) | Ok(Err(ClientError::Unreachable { .. })) => {
+            context.relay.drop_connections();
+            patiently(ask()).await?
+        }
+        Ok(answer) => answer.inspect_err(note_failure).ok()?,
+    };
     Some(TurnTicket { name: Text::new(name).ok()?, password: Text::new(password).ok()? })
 }
 
@@ -63,5 +70,9 @@ async fn urls(context: &Context, relay: &Domain) -> Vec<String> {
 
 async fn patiently<T>(request: impl Future<Output = Result<T, ClientError>>) -> Option<T> {
     let answer = timeout(PATIENCE, Box::pin(request)).await.ok()?;
-    answer.inspect_err(|error| tracing::info!(%error, "a call goes ahead without a TURN server")).ok()
+    answer.inspect_err(note_failure).ok()
+}
+
+fn note_failure(error: &ClientError) {
+    tracing::info!(%error, "a call goes ahead without a TURN server");
 }

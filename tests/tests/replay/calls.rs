@@ -395,6 +395,29 @@ fn a_call_recovers_from_a_killed_relay() {
 }
 
 #[test]
+fn a_call_notices_a_silent_relay_and_its_return_within_seconds() {
+    story(async |world| {
+        world.add_people("alice@a bob@a").await;
+        world.introduce("alice", "bob").await;
+        let (alice, bob) = (world.with("alice").await, world.with("bob").await);
+        call(world, "alice", &bob).await;
+        call(world, "bob", &alice).await;
+        world.relay("a").freeze().await;
+        pass(world, 7_000).await;
+        assert!(matches!(try_call(world, "bob", &alice).await, Err(CallError::Offline)));
+
+        world.relay("a").kill().await;
+        pass(world, 120_000).await;
+        let (own, before) =
+            (session(world, "bob").expect("the link goes on"), links(world, "bob").remove(0).0);
+        world["bob"].client.calls().reconnect(own.session, before.number);
+        world.relay("a").start().await;
+        pass(world, 3_000).await;
+        assert!(are_linked(world, "alice", "bob"));
+    });
+}
+
+#[test]
 fn crossed_calls_become_one() {
     story(async |world| {
         let (alice, bob) = two_people(world).await;
