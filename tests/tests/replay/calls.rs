@@ -300,6 +300,14 @@ fn a_peek_finds_a_call_ringing_only_while_a_running_device_would_ring() {
         assert_eq!(peek(world).await, missed);
 
         world.online("alice").await;
+        let group = world.group("bob", "alice").await;
+        call(world, "alice", &Conversation::Room(group)).await;
+        assert_eq!(peek(world).await, rings);
+        world.offline("alice").await;
+        world.change("bob", &group, "remove", "alice").await;
+        assert_eq!(peek(world).await, missed);
+
+        world.online("alice").await;
         world["bob"]
             .client
             .set_conversation_flag(&alice, ConversationFlag::Muted(None), true)

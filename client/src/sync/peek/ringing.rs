@@ -13,7 +13,7 @@ use crate::rooms::calls::access;
 use crate::vault::messages::calls;
 use crate::vault::people::contacts;
 use crate::vault::people::contacts::Relationship;
-use crate::vault::rooms::room;
+use crate::vault::rooms::{memberships, room};
 
 /// Returns the state of the call that a message has started, unless it is over or this account has responded. `relay_time` is the
 /// present time at the relay, because this device's clock may be minutes off.
@@ -26,7 +26,8 @@ pub(super) fn state(
     let (Some(ChatNotice::Call { id, .. }), Some(room)) = (&message.notice, &message.room) else {
         return Ok(None);
     };
-    let Some(chat) = room::by_id(db, room)?.map(|room| room.conversation()) else { return Ok(None) };
+    let Some(room) = room::by_id(db, room)? else { return Ok(None) };
+    let chat = room.conversation();
     let (Some(line), Some(facts)) =
         (calls::line(db, &chat, id)?, access::facts(db, own, &chat, id, clock::now())?)
     else {
@@ -36,6 +37,7 @@ pub(super) fn state(
         && relay_time < message.sent.after(RINGING_MS)
         && !line.record.summary.left_by.contains(&line.caller)
         && facts.line.is_some_and(|line| line.awaits_response)
-        && contacts::alias_and_standing(db, &line.caller)?.1 != Relationship::Blocked;
+        && contacts::alias_and_standing(db, &line.caller)?.1 != Relationship::Blocked
+        && (room.peer.is_some() || memberships::belongs(db, &room, &line.caller)?);
     Ok(is_on.then_some(if facts.rings { CallState::Ringing } else { CallState::Running }))
 }

@@ -4,4 +4,4 @@ mod arrival;
 mod schedule;
 
 pub use self::arrival::{Arrival, inherited_mutes, sorted_mutes};
-pub use self::schedule::Schedule;
+pub use self::schedule::{RING_MS, Schedule};

@@ -36,10 +36,10 @@ const MAX_RETRY_MS: u64 = 60 * MINUTE_MS;
 /// Number of attempts at one wake-up: they take about five hours.
 const MAX_TRIES: u32 = 13;
 /// Time for which a call rings, milliseconds.
-const RING_MS: u64 = MINUTE_MS;
+pub const RING_MS: u64 = MINUTE_MS;
 /// Maximum number of calls that wake a device at once within [`RINGS_PERIOD_MS`]. Any sender can claim that a message is a call.
 const MAX_RINGS: usize = 6;
-/// Maximum number of those from one room, so that one sender cannot use up the limit.
+/// Maximum number of those from one room, so that one chat cannot use up the limit.
 const MAX_ROOM_RINGS: usize = 3;
 const RINGS_PERIOD_MS: u64 = 10 * MINUTE_MS;
 

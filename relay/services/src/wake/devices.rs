@@ -23,6 +23,8 @@ pub(super) struct Attempt {
     pub(super) who: MailboxKey,
     pub(super) subscription: Arc<Subscription>,
     pub(super) kind: WakeKind,
+    /// Time at which it began. It may wait for its turn for long.
+    pub(super) begun: Millis,
     /// Whether the mailbox must show that something still waits.
     pub(super) is_stale: bool,
     number: u64,
@@ -99,14 +101,14 @@ impl Devices {
         let due: Vec<MailboxKey> =
             self.due.iter().take_while(|(at, _)| *at <= now).map(|(_, who)| *who).collect();
         let called = std::mem::take(&mut self.called);
-        let mut attempts: Vec<Attempt> = called.into_iter().filter_map(|who| self.call(who)).collect();
+        let mut attempts: Vec<Attempt> = called.into_iter().filter_map(|who| self.call(who, now)).collect();
         attempts.extend(due.into_iter().filter_map(|who| self.begin(who, now)));
         attempts
     }
 
-    fn call(&self, who: MailboxKey) -> Option<Attempt> {
+    fn call(&self, who: MailboxKey, now: Millis) -> Option<Attempt> {
         let subscription = Arc::clone(&self.find(&who)?.subscription);
-        Some(Attempt { who, subscription, kind: WakeKind::Call, is_stale: false, number: 0 })
+        Some(Attempt { who, subscription, kind: WakeKind::Call, begun: now, is_stale: false, number: 0 })
     }
 
     fn begin(&mut self, who: MailboxKey, now: Millis) -> Option<Attempt> {
@@ -115,7 +117,14 @@ impl Devices {
         let device = self.all.get_mut(&who)?;
         device.attempt = self.attempts;
         let (subscription, is_stale) = (Arc::clone(&device.subscription), device.schedule.is_stale(now));
-        Some(Attempt { who, subscription, kind: WakeKind::Ordinary, is_stale, number: device.attempt })
+        Some(Attempt {
+            who,
+            subscription,
+            kind: WakeKind::Ordinary,
+            begun: now,
+            is_stale,
+            number: device.attempt,
+        })
     }
 
     /// Checks that the device has neither connected nor changed its settings since an attempt began.

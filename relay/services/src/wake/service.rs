@@ -10,7 +10,7 @@ use parking_lot::Mutex;
 use posthouse_federation::Clock;
 use posthouse_federation::rate_limit::Rate;
 use posthouse_relay_rules::mailbox::MailboxKey;
-use posthouse_relay_rules::wake::{Schedule, inherited_mutes, sorted_mutes};
+use posthouse_relay_rules::wake::{RING_MS, Schedule, inherited_mutes, sorted_mutes};
 use posthouse_relay_store::{Store, StoreError, WakeEvent, WakeProgress, WakeRow};
 use posthouse_spec::client::http::{
     Base64, Mute, WakeHop, WakeSetup, WakeStatus, WakeTarget, WakeTestResponse,
@@ -336,9 +336,10 @@ impl Wakes {
         self.conclude(attempt, &outcome);
     }
 
-    /// Sends the wake-up for a call. It is not retried, because the schedule has a substitute.
+    /// Sends the wake-up for a call, unless the ringing is over. It is not retried, because the schedule has a substitute.
     async fn ring(&self, attempt: &Attempt) {
-        if self.subscription(&attempt.who).is_some() && !self.needs_none(&attempt.who).await {
+        let is_ringing = (self.0.clock)() < attempt.begun.after(RING_MS);
+        if is_ringing && self.subscription(&attempt.who).is_some() && !self.needs_none(&attempt.who).await {
             self.send(attempt).await;
         }
     }
@@ -512,17 +513,42 @@ mod tests {
     use super::*;
     use crate::wake::web_push::VapidKey;
 
-    #[tokio::test]
-    async fn mutes_that_the_store_has_not_taken_remain_to_be_saved() {
-        let (folder, own) = (tempfile::tempdir().unwrap(), "a.example".parse().unwrap());
-        let store = Store::open(folder.path(), &own, "test", StoreCallbacks::none()).await.unwrap();
+    /// Returns a service with one device, whose push service is at `endpoint`.
+    async fn with_device(folder: &std::path::Path, endpoint: &str, now: Millis) -> (Wakes, MailboxKey) {
+        let own = "a.example".parse().unwrap();
+        let store = Store::open(folder, &own, "test", StoreCallbacks::none()).await.unwrap();
         let key = VapidKey::read(&VapidKey::generate().unwrap()).unwrap();
         let sender = WakeSender::new(key, "https://a.example".to_owned(), true).unwrap();
         let sessions = Sessions::new(1, CancellationToken::new(), TaskTracker::new());
-        let wakes = Wakes::open(store, sessions, sender, Arc::new(|| Millis(1))).await.unwrap();
+        let wakes = Wakes::open(store, sessions, sender, Arc::new(move || now)).await.unwrap();
         let who = MailboxKey { account: AccountId::new([1; 32]), device: DeviceId::new([2; 32]) };
-        let settings = r#"{"target":{"kind":"web-push","endpoint":"https://p.example/1"},"every_minutes":0,"quiet":[],"never":[],"skip_muted":true}"#;
-        wakes.0.devices.lock().insert(who, serde_json::from_str(settings).unwrap(), Schedule::default());
+        let settings = serde_json::json!({
+            "target": { "kind": "web-push", "endpoint": endpoint }, "every_minutes": 0, "quiet": [], "never": [], "skip_muted": true,
+        });
+        wakes.0.devices.lock().insert(who, serde_json::from_value(settings).unwrap(), Schedule::default());
+        (wakes, who)
+    }
+
+    #[tokio::test]
+    async fn a_call_that_has_waited_for_its_turn_until_the_ringing_is_over_wakes_nobody() {
+        let service = tokio::net::TcpListener::bind("127.0.0.1:0").await.unwrap();
+        let (folder, endpoint) =
+            (tempfile::tempdir().unwrap(), format!("http://{}/up", service.local_addr().unwrap()));
+        let (wakes, who) = with_device(folder.path(), &endpoint, Millis(RING_MS)).await;
+        for (begun, is_sent) in [(Millis(0), false), (Millis(1), true)] {
+            wakes.0.devices.lock().ring(&who, UNKNOWN_ROOM, begun);
+            let attempts = wakes.0.devices.lock().begin_due(begun);
+            tokio::select! {
+                () = wakes.ring(&attempts[0]) => assert!(!is_sent),
+                _ = service.accept() => assert!(is_sent),
+            }
+        }
+    }
+
+    #[tokio::test]
+    async fn mutes_that_the_store_has_not_taken_remain_to_be_saved() {
+        let folder = tempfile::tempdir().unwrap();
+        let (wakes, who) = with_device(folder.path(), "https://p.example/1", Millis(1)).await;
         let mutes = |until| vec![Mute::new(RoomId::new([3; 32]), Millis(until), None)];
 
         assert!(wakes.set_mutes(who, mutes(5)).await.is_ok());
