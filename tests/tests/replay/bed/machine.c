@@ -262,7 +262,7 @@ struct name {
     struct sockaddr_in address;
 };
 
-/* The address that this thread has bound last. It is the source of the thread's connections. */
+/* The address at which this thread has last bound a fixed port. It is the source of the thread's connections. */
 static __thread struct in_addr host;
 static uint32_t last_serial;
 
@@ -301,8 +301,8 @@ int socket(int family, int type, int protocol) {
 int bind(int fd, const struct sockaddr *address, socklen_t length) {
     if (address->sa_family != AF_INET) return REAL(bind)(fd, address, length);
     struct name name = name_of(*(const struct sockaddr_in *)address);
-    if (name.address.sin_addr.s_addr) host = name.address.sin_addr;
-    name.address.sin_addr.s_addr = host.s_addr ?: htonl(INADDR_LOOPBACK);
+    if (name.address.sin_addr.s_addr && name.address.sin_port) host = name.address.sin_addr;
+    if (!name.address.sin_addr.s_addr) name.address.sin_addr.s_addr = host.s_addr ?: htonl(INADDR_LOOPBACK);
     if (!name.address.sin_port) name.address.sin_port = htons(32768 + ++last_serial % 28000);
     if (REAL(bind)(fd, (struct sockaddr *)&name, sizeof name) == 0) return 0;
     name.serial = ++last_serial;
