@@ -69,9 +69,9 @@ impl Links {
         self.all.remove(&device).map(|link| link.peer)
     }
 
-    /// Removes a link, and returns whether it existed.
-    pub(super) fn remove_numbered(&mut self, number: u64) -> bool {
-        self.all.extract_if(.., |_, link| link.number == number).count() > 0
+    /// Removes a link, and returns its peer if it existed.
+    pub(super) fn remove_numbered(&mut self, number: u64) -> Option<Participant> {
+        self.all.extract_if(.., |_, link| link.number == number).next().map(|(_, link)| link.peer)
     }
 
     pub(super) fn clear(&mut self) {

@@ -46,6 +46,10 @@ impl Machine {
         self.active().is_some()
     }
 
+    pub(crate) fn has_links_in(&self, chat: ConversationId) -> bool {
+        self.active().is_some_and(|own| own.chat == chat && own.links.peers().next().is_some())
+    }
+
     pub(crate) fn is_online(&self) -> bool {
         self.is_online
     }
@@ -130,11 +134,14 @@ impl Machine {
     }
 
     /// Replaces a link that is dead.
-    pub(crate) fn reconnect(&mut self, session: CallSession, link: u64, now: Millis) {
-        if let Some(own) = self.own.as_mut().filter(|own| own.id == session)
-            && own.links.remove_numbered(link)
-        {
-            own.join_soon(now);
+    pub(crate) fn reconnect(&mut self, session: CallSession, link: u64, has_connected: bool, now: Millis) {
+        if let Some(own) = self.own.as_mut().filter(|own| own.id == session) {
+            own.reconnect(
+                &Around { me: &self.me, heard: &self.heard, now },
+                link,
+                has_connected,
+                &mut self.outbox,
+            );
         }
     }
 

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use posthouse_spec::backoff::exponential;
 use posthouse_spec::call::{CallAction, CallBeacon, CallJoin, CallLeave, CallSignal};
 use posthouse_spec::limits::MAX_CALL_DEVICES;
 use posthouse_spec::{AccountId, CallId, CallSession, DeviceId, Millis};
@@ -26,6 +27,9 @@ const ALONE_MS: u64 = 10 * 60_000;
 const JOIN_GAP_MS: u64 = 3_000;
 /// First and longest delay before a join that only a missing link causes, milliseconds. A device that has blocked this one never offers.
 const REPAIR_MS: [u64; 2] = [4_000, 64_000];
+
+/// Number of links in a row that never connect, after which a direct call ends.
+const MAX_FAILURES: u32 = 3;
 
 /// What a session needs to know of the machine.
 pub(super) struct Around<'a> {
@@ -70,6 +74,8 @@ pub(super) struct Session {
     /// Since when a device in the call has had no link, or since the last join for that reason.
     unlinked_since: Option<Millis>,
     repair_ms: u64,
+    /// For each device, the number of links in a row that have never connected.
+    failures: BTreeMap<DeviceId, u32>,
 }
 
 impl Session {
@@ -96,6 +102,7 @@ impl Session {
             last_join: None,
             unlinked_since: None,
             repair_ms: REPAIR_MS[0],
+            failures: BTreeMap::new(),
         }
     }
 
@@ -146,7 +153,30 @@ impl Session {
         outbox.push((self.chat, Output::Signal(CallSignal { call: self.call, action })));
     }
 
-    pub(super) fn join_soon(&mut self, now: Millis) {
+    /// Drops a dead link. After repeated failures, the next join is left to [`Session::repair`], which waits longer each time.
+    pub(super) fn reconnect(
+        &mut self,
+        around: &Around<'_>,
+        link: u64,
+        has_connected: bool,
+        outbox: &mut Outbox,
+    ) {
+        let Some(peer) = self.links.remove_numbered(link) else { return };
+        let failures = self.failures.entry(peer.device).or_default();
+        *failures = if has_connected { 0 } else { failures.saturating_add(1) };
+        match *failures {
+            0 | 1 => self.join_soon(around.now),
+            MAX_FAILURES..
+                if self.is_with(peer.account)
+                    && self.links.peers().all(|other| other.account != peer.account) =>
+            {
+                self.end(CallEnd::Lost, around.now, outbox);
+            }
+            _ => {}
+        }
+    }
+
+    fn join_soon(&mut self, now: Millis) {
         if self.next_join == NextJoin::None {
             self.next_join = NextJoin::At(self.last_join.map_or(now, |last| last.after(JOIN_GAP_MS)));
         }
@@ -160,9 +190,11 @@ impl Session {
     pub(super) fn take(&mut self, around: &Around<'_>, from: Participant, input: Input, outbox: &mut Outbox) {
         match input {
             Input::Beacon(beacon) if beacon.call < self.call => {
-                if std::mem::take(&mut self.is_caller) {
+                // A call that has really taken place keeps its line.
+                if self.is_calling() || self.is_caller && around.now < self.began.after(NEW_MS) {
                     self.merged = Some(self.call);
                 }
+                self.is_caller = false;
                 (self.call, self.beacon_due) = (beacon.call, around.now);
                 self.join_soon(around.now);
             }
@@ -263,9 +295,17 @@ impl Session {
 
     /// Asks again if a device in the call stays without a link, because a signal may have been lost.
     fn repair(&mut self, around: &Around<'_>) {
-        if in_call(around.heard, self.chat, self.call).all(|heard| self.links.has(&heard.from.device)) {
+        let devices = in_call(around.heard, self.chat, self.call).map(|heard| heard.from.device);
+        let unlinked = devices.filter(|device| !self.links.has(device));
+        let Some(failures) =
+            unlinked.map(|device| self.failures.get(&device).copied().unwrap_or_default()).min()
+        else {
             (self.unlinked_since, self.repair_ms) = (None, REPAIR_MS[0]);
-        } else if around.now >= self.unlinked_since.get_or_insert(around.now).after(self.repair_ms) {
+            return;
+        };
+        let delay =
+            self.repair_ms.max(exponential(REPAIR_MS[0], REPAIR_MS[1], failures.saturating_sub(1).into()));
+        if around.now >= self.unlinked_since.get_or_insert(around.now).after(delay) {
             (self.unlinked_since, self.repair_ms) =
                 (Some(around.now), (2 * self.repair_ms).min(REPAIR_MS[1]));
             self.join_soon(around.now);

@@ -131,7 +131,7 @@ impl Network {
             if works {
                 device.waiting.remove(&description);
             } else if self.now >= device.waiting.entry(description).or_insert(self.now).after(CONNECT_MS) {
-                device.machine.reconnect(own.session, link.number, self.now);
+                device.machine.reconnect(own.session, link.number, false, self.now);
             }
         }
     }
@@ -221,7 +221,7 @@ fn any_order_of_joins_leaves_crashes_and_losses_ends_in_one_quiet_mesh() {
             network.pass(delay);
         }
         network.loss = 0.0;
-        network.pass(80_000);
+        network.pass(110_000);
         network.check_mesh(seed);
         let joins = network.joins;
         network.pass(20_000);

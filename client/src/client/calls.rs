@@ -87,6 +87,9 @@ impl<'a> Calls<'a> {
                 return self.join(call, options);
             }
             let mut tx = client.begin_message(&to, "").await?;
+            if access::is_held(tx.vault.db()?, &chat)? {
+                return Err(CallError::Held);
+            }
             if let ConversationId::Room(_) = chat {
                 let room = access::room_of(tx.vault.db()?, &chat)?.ok_or(CallError::Nobody)?;
                 if members::count_devices(tx.vault.db()?, &room.room)? > MAX_EPHEMERAL_LEAVES as u64 {
@@ -201,9 +204,10 @@ impl<'a> Calls<'a> {
         Ok(())
     }
 
-    /// Replaces a link that has failed, or that has not connected within about 12 seconds.
-    pub fn reconnect(self, session: CallSession, link: u64) {
-        self.0.0.calls.change(|machine, now| machine.reconnect(session, link, now));
+    /// Replaces a link that has failed, or that has not connected within about 12 seconds. If a peer's links keep failing without ever
+    /// having connected, the attempts become rarer, and a direct call ends.
+    pub fn reconnect(self, session: CallSession, link: u64, has_connected: bool) {
+        self.0.0.calls.change(|machine, now| machine.reconnect(session, link, has_connected, now));
     }
 
     /// Returns the own relay's TURN server with a new ticket, for a test call. Returns `None` if the relay has none, or does not answer.

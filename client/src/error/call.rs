@@ -28,6 +28,9 @@ pub enum CallError {
     /// The chat is the notes to self, or a group that this device has not entered yet.
     #[error("there is nobody to call in this chat at the moment")]
     Nobody,
+    /// Messages to the chat are held back.
+    #[error("messages to this chat are on hold, so a call is not possible: see the notice in the chat")]
+    Held,
     /// A session description or a candidate exceeds its limit.
     #[error("the {what} is too long for a call: the limit is {limit}")]
     TooLong {
@@ -56,7 +59,7 @@ impl CallError {
             Self::Full => "call-full",
             Self::Ended | Self::NotRinging => "call-ended",
             Self::TooLarge => "call-too-large",
-            Self::Nobody => "call-refused",
+            Self::Nobody | Self::Held => "call-refused",
             Self::TooLong { .. } => "call-bad-signal",
             Self::Client(error) => error.code(),
         }

@@ -22,7 +22,7 @@ pub(crate) async fn delete_old(vault: &Vault) -> Result<u64, ClientError> {
     // No relay has a message from before this time.
     let oldest = Millis(clock::now().0.saturating_sub(RETENTION_MS));
     actions::forget_strays(tx.db()?, oldest)?;
-    calls::forget_early(tx.db()?, oldest)?;
+    calls::forget_early(tx.db()?, clock::now())?;
     records::forget_expired(tx.db()?, oldest)?;
     import_parts::forget(tx.db()?, oldest)?;
     tx.commit().await?;

@@ -21,6 +21,9 @@ use crate::model::moving::ChatNotice;
 /// Maximum length of a text that is sent with its preview, bytes. Both must fit into one message.
 const MAX_PREVIEWED_TEXT: usize = 32 * 1024;
 
+/// Shortest timer for the line of a received call, seconds. A call rings only while its line exists.
+const MIN_CALL_TIMER: u64 = 70;
+
 /// Accounts that a text mentions.
 pub(crate) type Mentions = List<AccountId, MAX_MENTIONS>;
 
@@ -166,6 +169,10 @@ impl MessageBody {
         });
         if let Some(start) = &extras.call {
             let details = Details { call: Some(CallRecord::from_content(start)), ..Details::default() };
+            let expiry = expiry.map(|expiry| match expiry {
+                Expiry::AfterReading(seconds) => Expiry::AfterReading(seconds.max(MIN_CALL_TIMER)),
+                at @ Expiry::At(_) => at,
+            });
             return Ok(Some(Self { expiry, details, ..Self::of(title(start.video)) }));
         }
         let attached = extras.files.unwrap_or_default().into_vec();

@@ -195,7 +195,7 @@ impl fmt::Debug for IceServer {
 pub enum CallLineChange {
     /// The message with this local number has a new outcome or duration.
     Updated(u64),
-    /// The message with this local number is gone, because its call has become part of another one.
+    /// The message with this local number is gone, because its call has become part of another one, or ended before it could be sent.
     Merged(u64),
 }
 

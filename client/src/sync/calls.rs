@@ -25,6 +25,9 @@ use crate::vault::Reader;
 use crate::vault::messages::names;
 use crate::vault::messages::retention::ConversationId;
 
+/// Longest sleep of the computer that a session survives, milliseconds.
+const MAX_SLEEP_MS: u64 = 60_000;
+
 /// Ends the calls when the sync ends. The other devices notice that from the missing beacons.
 struct Running<'a>(&'a SharedCalls);
 
@@ -57,13 +60,18 @@ pub(super) fn run(context: &Context) -> impl Future<Output = Result<(), ClientEr
 
 async fn drive(context: &Context, stepped: &Notify) -> Result<(), ClientError> {
     let (calls, mut commits) = (&*context.calls, context.vault.commits());
-    let mut was_busy = false;
+    let (mut was_busy, mut offset) = (false, clock_offset(calls));
     loop {
         let wait = calls.with(|machine, now| machine.wake_at(now).map(|at| at.0 - now.0)).flatten();
         tokio::select! {
             () = calls.changed.notified() => {}
             _ = commits.changed(), if wait.is_some() => {}
             () = sleep(Duration::from_millis(wait.unwrap_or_default())), if wait.is_some() => {}
+        }
+        let before = std::mem::replace(&mut offset, clock_offset(calls));
+        if was_busy && offset > before.saturating_add(MAX_SLEEP_MS) {
+            // Otherwise the microphone would be connected again, long after the user has closed the lid.
+            calls.with(|machine, now| machine.leave(None, CallEnd::Lost, now));
         }
         let is_idle =
             || calls.with(|machine, _| machine.is_idle()) != Some(false) && calls.inbox.lock().is_empty();
@@ -83,6 +91,11 @@ async fn drive(context: &Context, stepped: &Notify) -> Result<(), ClientError> {
     }
 }
 
+/// Returns how far the system's clock is ahead of the machine's, which stands still while the computer sleeps.
+fn clock_offset(calls: &SharedCalls) -> u64 {
+    clock::now().0.saturating_sub(calls.now().0)
+}
+
 /// Brings the machine up to date. Returns the signals to send; if there are none, it has published the state.
 fn step(context: &Context, vault: &mut Reader<'_>) -> Result<Vec<(ConversationId, Output)>, VaultError> {
     let calls = &*context.calls;
@@ -95,7 +108,10 @@ fn step(context: &Context, vault: &mut Reader<'_>) -> Result<Vec<(ConversationId
     }
     let mut admitted = BTreeMap::new();
     for (chat, devices) in participants {
-        let Some(allowed) = access::admit(vault, &context.owner, &chat, &devices)? else {
+        // No signal could be sent, but links that exist need none.
+        let is_stuck = !machine.has_links_in(chat) && access::is_held(vault.db()?, &chat)?;
+        let Some(allowed) = access::admit(vault, &context.owner, &chat, &devices)?.filter(|_| !is_stuck)
+        else {
             machine.close(chat, now);
             continue;
         };

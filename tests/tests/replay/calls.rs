@@ -284,7 +284,7 @@ fn a_peek_finds_a_call_ringing_only_while_a_running_device_would_ring() {
         call(world, "bob", &alice).await;
         for _ in 0..8 {
             let own = session(world, "bob").expect("he is in the call");
-            world["bob"].client.calls().reconnect(own.session, links(world, "bob")[0].0.number);
+            world["bob"].client.calls().reconnect(own.session, links(world, "bob")[0].0.number, true);
             pass(world, 5_000).await;
         }
         assert_eq!(peek(world).await, Some((None, CallOutcome::Answered)));
@@ -353,7 +353,7 @@ fn a_removed_member_and_a_revoked_device_are_cut_off() {
         let own = session(world, "cara").expect("a session");
         links(world, "cara")
             .iter()
-            .for_each(|(link, _)| world["cara"].client.calls().reconnect(own.session, link.number));
+            .for_each(|(link, _)| world["cara"].client.calls().reconnect(own.session, link.number, true));
         for second in 0..60 {
             if second == 5 {
                 world.restore_links();
@@ -384,7 +384,7 @@ fn a_call_recovers_from_a_killed_relay() {
         world.relay("b").kill().await;
         for name in ["alice", "bob"] {
             let (own, number) = (session(world, name).expect("a session"), links(world, name)[0].0.number);
-            world[name].client.calls().reconnect(own.session, number);
+            world[name].client.calls().reconnect(own.session, number, true);
         }
         pass(world, 5_000).await;
         world.relay("b").start().await;
@@ -396,7 +396,7 @@ fn a_call_recovers_from_a_killed_relay() {
 
         world.offline("bob").await;
         let own = session(world, "alice").expect("a session");
-        world["alice"].client.calls().reconnect(own.session, links(world, "alice")[0].0.number);
+        world["alice"].client.calls().reconnect(own.session, links(world, "alice")[0].0.number, true);
         pass(world, 65_000).await;
         assert_eq!(end(world, "alice"), Some(CallEnd::Lost));
     });
@@ -418,10 +418,95 @@ fn a_call_notices_a_silent_relay_and_its_return_within_seconds() {
         pass(world, 120_000).await;
         let (own, before) =
             (session(world, "bob").expect("the link goes on"), links(world, "bob").remove(0).0);
-        world["bob"].client.calls().reconnect(own.session, before.number);
+        world["bob"].client.calls().reconnect(own.session, before.number, true);
         world.relay("a").start().await;
         pass(world, 3_000).await;
         assert!(are_linked(world, "alice", "bob"));
+    });
+}
+
+#[test]
+fn a_call_whose_links_never_connect_ends() {
+    story(async |world| {
+        let (alice, bob) = two_people(world).await;
+        call(world, "alice", &bob).await;
+        call(world, "bob", &alice).await;
+        for _ in 0..3 {
+            pass(world, 12_000).await;
+            let (own, number) = (session(world, "bob").expect("a session"), links(world, "bob")[0].0.number);
+            world["bob"].client.calls().reconnect(own.session, number, false);
+        }
+        pass(world, 1_000).await;
+        assert_eq!((end(world, "bob"), end(world, "alice")), (Some(CallEnd::Lost), Some(CallEnd::Ended)));
+    });
+}
+
+#[test]
+fn a_call_keeps_its_line_if_a_restarted_app_calls_into_it() {
+    story(async |world| {
+        let (alice, bob) = two_people(world).await;
+        let mut answered = Vec::new();
+        // Either call may have the lower id.
+        for _ in 0..4 {
+            call(world, "alice", &bob).await;
+            call(world, "bob", &alice).await;
+            answered.push(session(world, "alice").expect("a session").id);
+            pass(world, 20_000).await;
+            world.offline("bob").await;
+            world.devices.get_mut("bob").expect("a device").connect();
+            pass(world, 200).await;
+            call(world, "bob", &alice).await;
+            pass(world, 8_000).await;
+            assert!(are_linked(world, "alice", "bob"));
+            hang_up(world, "alice");
+            pass(world, 1_000).await;
+        }
+        let lines = lines(world, "phone", &alice).await;
+        assert!(answered.iter().all(|id| lines.iter().any(|line| line.0 == *id)), "{lines:?}");
+    });
+}
+
+#[test]
+fn a_first_call_that_ends_before_it_could_be_sent_never_arrives() {
+    story(async |world| {
+        world.add_people("alice@a bob@b").await;
+        let (bob, alias) = (world.with("bob").await, world["bob"].alias().await);
+        world["alice"].client.verify(&alias).await.expect("his relay answers");
+        world.cut("a", "b");
+        world.wait(2).await;
+        call(world, "alice", &bob).await;
+        hang_up(world, "alice");
+        pass(world, 1_000).await;
+        world.restore_links();
+        world.never_gets("bob", "Voice call").await;
+    });
+}
+
+#[test]
+fn a_removed_member_whom_a_move_has_brought_back_gets_no_link() {
+    story(async |world| {
+        world.add_people("olga@a cara@a adam@b").await;
+        let group = world.group("olga", "cara adam").await;
+        let chat = Conversation::Room(group);
+        world.change("olga", &group, "admin", "adam").await;
+        world.add_people("mia@a").await;
+        world.change("olga", &group, "add", "mia").await;
+        world.joins("mia", &group).await;
+        world.cut("a", "b");
+        world.change("olga", &group, "remove", "mia").await;
+        world.offline("olga").await;
+        world.move_group("adam", &group).await;
+        world.offline("adam").await;
+        world.restore_links();
+        let is_back = async || {
+            world["cara"].client.room_moves(&group).await.is_ok_and(|moves| !moves.returned.is_empty())
+        };
+        world.until("cara sees that mia is back", is_back).await;
+        assert!(matches!(try_call(world, "cara", &chat).await, Err(CallError::Held)));
+        if try_call(world, "mia", &chat).await.is_ok() {
+            pass(world, 5_000).await;
+        }
+        assert!(state(world, "cara").calls.is_empty());
     });
 }
 

@@ -33,7 +33,7 @@ const RECOVERY_TIME = 2000;
  * @typedef {object} Signalling
  * @property {(link: number, description: string) => void} describe
  * @property {(link: number, candidates: string[]) => void} addCandidates
- * @property {(link: number) => void} reconnect
+ * @property {(link: number, hasConnected: boolean) => void} reconnect
  */
 
 /** Returns whether this browser can make calls. Some are built without WebRTC, and some users turn it off. */
@@ -71,6 +71,7 @@ export class Link {
   /** @type {ReturnType<typeof setTimeout> | undefined} */
   #deadline;
   #isClosed = false;
+  #hasConnected = false;
   #offers;
   #signalling;
   #onChange;
@@ -129,7 +130,7 @@ export class Link {
   fail() {
     if (this.#isClosed) return;
     this.close();
-    this.#signalling.reconnect(this.number);
+    this.#signalling.reconnect(this.number, this.#hasConnected);
     this.#onChange();
   }
 
@@ -237,6 +238,7 @@ export class Link {
 
   /** @param {RTCPeerConnectionState} state */
   #onState(state) {
+    this.#hasConnected ||= state === 'connected';
     if (state === 'failed') return this.fail();
     if (state === 'connected') clearTimeout(this.#deadline);
     if (state === 'disconnected') this.#failAfter(RECOVERY_TIME);

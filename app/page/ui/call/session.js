@@ -53,7 +53,7 @@ export class CallSession {
     {
       describe: (link, description) => callQuietly('call_describe', {session: this.#id, link, description}),
       addCandidates: (link, candidates) => callQuietly('call_candidates', {session: this.#id, link, candidates}),
-      reconnect: (link) => callQuietly('call_reconnect', {session: this.#id, link}),
+      reconnect: (link, has_connected) => callQuietly('call_reconnect', {session: this.#id, link, has_connected}),
     },
     () => this.#onLinks(),
   );

@@ -110,6 +110,9 @@ pub enum CallCommand {
         session: String,
         /// The link's `number`.
         link: u64,
+        /// Says that the link had connected before it failed. Otherwise, repeated failures end a direct call.
+        #[serde(default)]
+        has_connected: bool,
     },
     /// Returns your relay's TURN server with a new ticket, for a test call.
     #[command(skip)]
@@ -157,8 +160,8 @@ impl CallCommand {
                 calls.add_candidates(parse(&session)?, link, &candidates)?;
                 None
             }
-            Self::Reconnect { session, link } => {
-                calls.reconnect(parse(&session)?, link);
+            Self::Reconnect { session, link, has_connected } => {
+                calls.reconnect(parse(&session)?, link, has_connected);
                 None
             }
         };

@@ -474,7 +474,8 @@ pub enum Line {
     },
     /// The line of a call has a new outcome or duration. Printed by `listen`.
     CallUpdated(Box<MessageView>),
-    /// The line of a call is gone, because two calls that were started at the same time have become one. Printed by `listen`.
+    /// The line of a call is gone, because two calls that were started at the same time have become one, or because it ended
+    /// before it could be sent. Printed by `listen`.
     CallMerged {
         /// The `local` of the line.
         local: u64,

@@ -18,12 +18,13 @@ use crate::rooms::inbound::authorship;
 use crate::text::printable::legible_line;
 use crate::vault::Reader;
 use crate::vault::account::owner::Owner;
+use crate::vault::delivery::outbox;
 use crate::vault::messages::retention::ConversationId;
 use crate::vault::messages::{calls, names};
 use crate::vault::people::contacts::Relationship;
 use crate::vault::people::{colleagues, contacts};
 use crate::vault::rooms::room::RoomRow;
-use crate::vault::rooms::{members, mutes, profiles, room};
+use crate::vault::rooms::{members, memberships, mutes, profiles, room};
 
 /// Time after the arrival of a start for which it can ring, milliseconds. It limits a caller who ignores the 60 seconds.
 const MAX_RINGING_MS: u64 = 70_000;
@@ -40,6 +41,11 @@ pub(crate) fn room_of(db: &Connection, chat: &ConversationId) -> Result<Option<R
         ConversationId::Room(room) => room::current(db, room)?,
     };
     Ok(row.filter(|row| row.state == RoomState::Active && row.kind != RoomKind::Own))
+}
+
+/// Checks whether messages to a conversation are held back, for example because a removed person could read them.
+pub(crate) fn is_held(db: &Connection, chat: &ConversationId) -> Result<bool, VaultError> {
+    room_of(db, chat)?.map_or(Ok(false), |row| outbox::is_held(db, &row.room))
 }
 
 /// Returns those of these devices that may take part, or `None` if this device may not.
@@ -77,6 +83,12 @@ pub(crate) fn admit(
     }
     let mut admitted = BTreeMap::new();
     for leaf in leaves {
+        // A removed member still has a leaf if somebody who had missed the removal has moved the group.
+        if let ConversationId::Room(group) = chat
+            && memberships::is_out(vault.db()?, group, &leaf.account)?
+        {
+            continue;
+        }
         let (chain, standing) = if leaf.account == own {
             (Some(owner.account.now()), Relationship::Contact)
         } else {

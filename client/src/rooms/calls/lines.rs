@@ -58,6 +58,22 @@ fn add(
     Ok(())
 }
 
+/// Takes back the start of an own call if it was never sent. Without the leave, it would ring whenever it arrived.
+pub(super) fn withdraw(
+    tx: &mut ClientTx<'_>,
+    chat: &ConversationId,
+    call: &CallId,
+) -> Result<(), ClientError> {
+    let db = tx.vault.db()?;
+    if let Some(line) = calls::line(db, chat, call)?
+        && outbox::is_unsealed(db, line.local)?
+    {
+        outbox::withdraw(db, line.local)?;
+        tx.call_lines.push(CallLineChange::Merged(line.local));
+    }
+    Ok(())
+}
+
 /// Applies the signals that have overtaken a start. Returns `false` if its line is gone.
 pub(crate) fn catch_up(
     tx: &mut ClientTx<'_>,

@@ -64,7 +64,10 @@ pub(crate) fn send(
 ) -> Result<(), ClientError> {
     let own = tx.owner.account.id();
     lines::note(tx, chat, own, &signal)?;
-    let Some(room) = access::room_of(tx.vault.db()?, chat)? else { return Ok(()) };
+    let Some(room) = access::room_of(tx.vault.db()?, chat)? else {
+        let has_left = matches!(signal.action, CallAction::Leave(_));
+        return if has_left { lines::withdraw(tx, chat, &signal.call) } else { Ok(()) };
+    };
     tx.tell(&room.room, &Unread { call: Some(signal), ..Unread::default() })
 }
 

@@ -146,6 +146,16 @@ pub(crate) fn sealable(
     )
 }
 
+/// Checks whether [`sealable`] holds back a room's messages because of doubts about who would read them.
+pub(crate) fn is_held(db: &Connection, room: &RoomId) -> Result<bool, VaultError> {
+    db.exists(
+        "SELECT 1 FROM rooms r WHERE r.room = ? AND (r.room IN (SELECT back FROM memberships WHERE back IS NOT NULL)
+         OR r.room IN (SELECT room FROM suspect_rooms) OR r.room IN (SELECT room FROM foreign_devices)
+         OR r.peer IN (SELECT account FROM doubted))",
+        params![room.as_bytes()],
+    )
+}
+
 /// Returns the intents for the notes to self whose files are uploaded, in order.
 pub(crate) fn waiting_notes(db: &Connection, own: &AccountId) -> Result<Vec<PendingMessage>, VaultError> {
     db.all(

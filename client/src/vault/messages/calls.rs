@@ -11,6 +11,8 @@ use crate::vault::db::sql::Sql as _;
 
 /// Maximum number of calls in one conversation whose signals wait for the start.
 const MAX_EARLY: u32 = 64;
+/// Time for which they wait, milliseconds: a day.
+const EARLY_MS: u64 = 24 * 60 * 60 * 1_000;
 
 /// The message that has started a call.
 pub(crate) struct CallLine {
@@ -88,8 +90,11 @@ pub(crate) fn put_early(
     Ok(())
 }
 
-/// Deletes the summaries whose line can no longer arrive.
-pub(crate) fn forget_early(db: &Connection, before: Millis) -> Result<(), VaultError> {
-    db.run("DELETE FROM early_call_signals WHERE received < ?", params![int(before.0)])?;
+/// Deletes the summaries that have waited in vain. Most belong to a line that was deleted, and should not outlast it by much.
+pub(crate) fn forget_early(db: &Connection, now: Millis) -> Result<(), VaultError> {
+    db.run(
+        "DELETE FROM early_call_signals WHERE received < ?",
+        params![int(now.0.saturating_sub(EARLY_MS))],
+    )?;
     Ok(())
 }

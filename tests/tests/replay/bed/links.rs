@@ -24,8 +24,12 @@ impl Links {
         let cuts = self.0.subscribe();
         tokio::spawn(async move {
             while let Ok((stream, from)) = listener.accept().await {
-                assert_ne!(from.ip(), Ipv4Addr::LOCALHOST, "no cut would apply to a connection from an unknown relay");
- tokio::spawn(carry(stream, [from.ip(), to.into()], cuts.clone()));
+                assert_ne!(
+                    from.ip(),
+                    Ipv4Addr::LOCALHOST,
+                    "no cut would apply to a connection from an unknown relay"
+                );
+                tokio::spawn(carry(stream, [from.ip(), to.into()], cuts.clone()));
             }
         });
     }
