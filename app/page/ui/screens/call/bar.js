@@ -33,7 +33,12 @@ export class CallBar {
     this.#screen = screenToggle(session);
     const name = nameText(session.target.name);
     const purpose = h('span.hidden-text', {}, t('call.return'));
-    const content = [purpose, icon('phone'), this.#picture.element, h('strong', {}, name), this.#progress];
+    const content = [
+      purpose,
+      icon('phone'),
+      this.#picture.element,
+      h('span.names', {}, h('strong', {}, name), this.#progress),
+    ];
     const back = plainButton('call-return', expand, {title: t('call.return')}, content);
     this.element = h('section.call-bar', {'aria-label': t('call.with', {who: name})}, [
       back,

@@ -8,7 +8,7 @@ import {formatDuration} from '../../i18n/format.js';
 import {t} from '../../i18n/texts.js';
 import {chats, isOnline, me} from '../../state/account.js';
 import {calls} from '../../state/calls.js';
-import {nameText, plainName} from '../../state/names.js';
+import {isAddress, nameText, plainName} from '../../state/names.js';
 
 /**
  * A device in a call. `key` is that of its avatar, and `note` says what is wrong with it.
@@ -50,7 +50,7 @@ export function othersIn(session) {
     const status = link?.isConnected ? link.status : null;
     return {
       device,
-      key: account === me.account ? me.alias : (chats.aliasOf(account) ?? account),
+      key: avatarKeyOf(account),
       name: nameOfAccount(account),
       camera: (status?.camera && link?.tracks.camera) || null,
       screen: (status?.screen && link?.tracks.screen) || null,
@@ -96,6 +96,16 @@ export function warningsOf({own, troubles, capture}) {
     ...(troubles.isBehind ? [t('call.behind')] : []),
     ...(capture.tracks.microphone?.muted ? [t('call.microphone.paused')] : []),
   ];
+}
+
+/**
+ * The other members of a group need not be contacts. Then only their name has their address.
+ * @param {string} account
+ */
+function avatarKeyOf(account) {
+  if (account === me.account) return me.alias;
+  const {name, address} = nameOfAccount(account);
+  return chats.aliasOf(account) ?? [address ?? '', name].find(isAddress) ?? account;
 }
 
 /**
