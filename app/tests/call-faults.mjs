@@ -1,7 +1,7 @@
 /** What can go wrong in a call. Each fault is explained or overcome, and leaves the microphone and the camera off. */
 
 import assert from 'node:assert/strict';
-import {captures, hears, isIdle, opened, paths, refuse, rings, sees, unplug} from './call-probe.mjs';
+import {captures, hears, installProbe, isIdle, opened, paths, refuse, rings, sees, unplug} from './call-probe.mjs';
 import {
   answer,
   areOut,
@@ -10,6 +10,7 @@ import {
   hangUp,
   hearEachOther,
   isTold,
+  keepOnThisMachine,
   press,
   ringOf,
   screenOf,
@@ -168,6 +169,22 @@ async function people(alice, bob, carol) {
     await areOut(alice, bob);
   });
 
+  await step('a second window takes the call over', async () => {
+    await connect(alice, bob);
+    const second = {page: await bob.open(await bob.again(alice.alias)), number: 3};
+    await installProbe(second.page, second.number);
+    await keepOnThisMachine(second.page);
+    await second.page.getByText('You joined in another window').waitFor();
+    await Promise.all([
+      second.page.getByRole('button', {name: 'Join', exact: true}).click(),
+      isTold(bob, 'continues in another window'),
+    ]);
+    await areOut(bob);
+    await hearEachOther(alice, second);
+    await hangUp(second, alice);
+    await second.page.close();
+  });
+
   await step('neither a change of account nor a voice message can interrupt a call', async () => {
     await connect(alice, bob);
     await alice.dismiss();
@@ -273,5 +290,12 @@ await play(async (cast) => {
   await devices(alice, bob);
   await people(alice, bob, carol);
   await network(alice, bob);
+  await step('locking the app ends the call', async () => {
+    await connect(carol, alice);
+    const lock = async () => void (await import('/bundle.js')).load('/state/accounts.js').lockAccounts();
+    await Promise.all([carol.page.evaluate(lock), isTold(alice, 'The call has ended')]);
+    await carol.page.locator('html[data-ready=locked]').waitFor();
+    await areOut(alice, carol);
+  });
   checkProblems(alice, bob, carol);
 });

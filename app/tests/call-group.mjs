@@ -2,7 +2,18 @@
 
 import assert from 'node:assert/strict';
 import {hears, sees, seesScreens} from './call-probe.mjs';
-import {answer, areOut, dial, enterAll, hearEachOther, isTold, press, ringOf, screenOf} from './callers.mjs';
+import {
+  answer,
+  areOut,
+  dial,
+  enterAll,
+  hearEachOther,
+  isTold,
+  press,
+  ringOf,
+  screenOf,
+  usePrivateCalls,
+} from './callers.mjs';
 import {Person, checkProblems, does, keyOf, play, review, run} from './stage.mjs';
 
 const PEOPLE = [
@@ -21,6 +32,18 @@ await play(async (cast) => {
   for (const {name} of [bob, carol, dave]) await does(name, 'send', 'Garden', `Here is ${name}`);
   await enterAll(people);
   await Promise.all(people.map((person) => person.choose('Garden')));
+
+  console.log('two who have no path to each other are named');
+  for (const person of [bob, carol]) await usePrivateCalls(person);
+  await dial(alice);
+  await Promise.all([answer(bob), answer(carol), answer(dave, 'Decline')]);
+  await screenOf(alice).getByText('cannot hear each other').waitFor({timeout: 60_000});
+  await Promise.all([hears(alice.page, [bob.number, carol.number]), hears(bob.page, [alice.number])]);
+  await review(alice.page, 'two people apart');
+  for (const person of [alice, bob, carol]) await press(person, 'Leave call');
+  await areOut(...people);
+  for (const person of [bob, carol]) await usePrivateCalls(person, false);
+  for (const {page} of people) await page.locator('.call-banner').waitFor({state: 'hidden'});
 
   console.log('all ring; two accept, and one joins later');
   await dial(alice, 'Video call');

@@ -35,6 +35,18 @@ export async function isIdle(page) {
   for (const reading of ['sources', 'connections', 'players', 'loops']) await reads(page, reading, []);
 }
 
+/** Waits until a page has shown a toast since the last wait for one, however briefly, and removes all toasts. */
+export async function hasShown(page, text, timeout = TIMEOUT) {
+  const isShown = (text) => window.probe.toasts.some((toast) => toast.includes(text));
+  await page.waitForFunction(isShown, text, {timeout, polling: 100}).catch(async (cause) => {
+    throw new Error(`no toast says "${text}": ${await page.evaluate(() => window.probe.toasts.join(' | '))}`, {cause});
+  });
+  await page.evaluate(() => {
+    window.probe.toasts.length = 0;
+    for (const toast of document.querySelectorAll('.toast')) toast.remove();
+  });
+}
+
 /** Returns how many devices and connections a page has ever opened. */
 export const opened = (page) =>
   page.evaluate(() => ({tracks: window.probe.tracks.length, connections: window.probe.peers.length}));
@@ -129,6 +141,12 @@ function inPage(own) {
     start.apply(this, times);
   };
 
+  const toasts = [];
+  new MutationObserver((changes) => {
+    const added = changes.flatMap(({addedNodes}) => [...addedNodes]);
+    toasts.push(...added.filter((node) => node.matches?.('.toast')).map((toast) => toast.textContent));
+  }).observe(document, {childList: true, subtree: true});
+
   const playing = (tag) => [...document.querySelectorAll(tag)].filter((player) => player.srcObject && !player.paused);
 
   /** Calls `look` again and again for the time of one reading. */
@@ -192,6 +210,7 @@ function inPage(own) {
     tracks,
     peers,
     errors,
+    toasts,
     tones,
     cameras: () => pictures(1),
     screens: () => pictures(30),

@@ -1,6 +1,6 @@
 /** What people do in the scripts about calls. */
 
-import {hears, installProbe, isIdle} from './call-probe.mjs';
+import {hasShown, hears, installProbe, isIdle} from './call-probe.mjs';
 
 /** Maximum time until a call rings or ends by itself, milliseconds. */
 const TIMEOUT = 90_000;
@@ -10,6 +10,8 @@ export async function enterAll(people, options = {}) {
   await Promise.all(
     people.map(async (person, number) => {
       await person.enter(options);
+      // Several people's encoders share the cores of one machine.
+      person.page.setDefaultTimeout(TIMEOUT);
       await installProbe(person.page, (person.number = number));
       await keepOnThisMachine(person.page);
     }),
@@ -67,11 +69,7 @@ export async function hearEachOther(...people) {
 }
 
 /** Waits for a toast, and removes it. */
-export async function isTold({page}, text) {
-  const toast = page.locator('.toast', {hasText: text});
-  await toast.waitFor({timeout: TIMEOUT});
-  await toast.evaluateAll((all) => all.forEach((one) => one.remove()));
-}
+export const isTold = ({page}, text) => hasShown(page, text, TIMEOUT);
 
 /** Waits until nothing of a call is left for some people: no screen, no device and no connection. */
 export async function areOut(...people) {
