@@ -4,7 +4,6 @@
 /** @import {Reception} from './quality.js' */
 /** @import {Status} from './status.js' */
 
-import {debounce} from '../lib/timing.js';
 import {checkedDescription} from './description.js';
 import {cameraLimits, isPoor, screenLimits} from './quality.js';
 import {parseStatus} from './status.js';
@@ -13,8 +12,11 @@ import {parseStatus} from './status.js';
 export const SOURCES = /** @type {const} */ (['microphone', 'camera', 'screen']);
 /** Fewer codecs make a smaller offer. Every browser has these. */
 const CODECS = /^(audio\/opus|video\/vp8|video\/rtx)$/i;
-/** Maximum time for which candidates are collected before they are sent, milliseconds. */
-const GATHERING_TIME = 500;
+/**
+ * Maximum time for which candidates are collected before they are sent, milliseconds. Each side's wait delays the sound,
+ * but in a group every device has to receive the signals of every link.
+ */
+const GATHERING_TIME = {pair: 20, group: 500};
 /** Maximum time from the creation of a link until it is connected, milliseconds. */
 const CONNECT_TIMEOUT = 12_000;
 /** Time that a disconnected link gets to recover by itself, milliseconds. */
@@ -65,7 +67,8 @@ export class Link {
   #isDescribed = false;
   /** @type {string[]} */
   #lateCandidates = [];
-  #sendGathered = debounce(() => this.#sendNow(), GATHERING_TIME, GATHERING_TIME);
+  /** @type {ReturnType<typeof setTimeout> | undefined} */
+  #gathering;
   /** @type {Reception | undefined} */
   #reception;
   /** @type {ReturnType<typeof setTimeout> | undefined} */
@@ -137,7 +140,7 @@ export class Link {
   close() {
     this.#isClosed = true;
     clearTimeout(this.#deadline);
-    this.#sendGathered.cancel();
+    clearTimeout(this.#gathering);
     this.#connection?.close();
     this.#connection = this.#channel = undefined;
     this.tracks = {microphone: null, camera: null, screen: null};
@@ -192,7 +195,7 @@ export class Link {
       transceiver.setCodecPreferences?.(codecs.filter(({mimeType}) => CODECS.test(mimeType)));
     }
     await connection.setLocalDescription();
-    this.#sendGathered();
+    this.#sendSoon();
   }
 
   /** @param {RTCPeerConnection} connection */
@@ -220,14 +223,21 @@ export class Link {
 
   /** @param {RTCIceCandidate | null} candidate It is `null` after the last one. */
   #onCandidate(candidate) {
-    if (!candidate) return this.#sendGathered.flush();
+    if (!candidate) return this.#sendNow();
     if (!this.#isDescribed || !candidate.candidate) return;
     this.#lateCandidates.push(candidate.candidate);
-    this.#sendGathered();
+    this.#sendSoon();
+  }
+
+  #sendSoon() {
+    const delay = this.#outgoing?.peers === 1 ? GATHERING_TIME.pair : GATHERING_TIME.group;
+    this.#gathering ??= setTimeout(() => this.#sendNow(), delay);
   }
 
   /** Sends the description, which contains all candidates so far, or else those that were found since. */
   #sendNow() {
+    clearTimeout(this.#gathering);
+    this.#gathering = undefined;
     const description = this.#connection?.localDescription?.sdp;
     if (!description) return;
     if (!this.#isDescribed) this.#signalling.describe(this.number, description);

@@ -51,8 +51,12 @@ export class CallSession {
   troubles = new Troubles();
   mesh = new Mesh(
     {
-      describe: (link, description) => callQuietly('call_describe', {session: this.#id, link, description}),
-      addCandidates: (link, candidates) => callQuietly('call_candidates', {session: this.#id, link, candidates}),
+      describe: (link, description) => {
+        const describing = call('call_describe', {session: this.#id, link, description});
+        this.#described = Promise.allSettled([this.#described, describing]).then(() => undefined);
+      },
+      addCandidates: (link, candidates) =>
+        void this.#described.then(() => callQuietly('call_candidates', {session: this.#id, link, candidates})),
       reconnect: (link, has_connected) => callQuietly('call_reconnect', {session: this.#id, link, has_connected}),
     },
     () => this.#onLinks(),
@@ -73,6 +77,8 @@ export class CallSession {
   end;
   changed = new Signal();
   #id = '';
+  /** The program runs requests concurrently, and would drop candidates that overtake their description. */
+  #described = Promise.resolve();
   #startedAt = 0;
   #voices = new Voices();
   #speaker = '';
