@@ -238,7 +238,8 @@ async function network(alice, bob) {
     await answer(bob);
     for (const person of [alice, bob]) await screenOf(person).getByText('One of you must turn it off').waitFor();
     await review(alice.page, 'no connection');
-    await hangUp(alice, bob);
+    await areOut(alice, bob);
+    for (const person of [alice, bob]) await isRefused(person, 'One of you must turn it off');
     for (const person of [alice, bob]) await usePrivateCalls(person, false);
   });
 

@@ -102,6 +102,14 @@ test('an offer is sent once, and later candidates in batches', async (context) =
   ]);
 });
 
+test('with one peer, an offer does not wait for slow candidates', async (context) => {
+  const {mesh, sent, pass} = stage(context);
+  mesh.send({tracks: {microphone: null, camera: null, screen: null}, status: STATUS});
+  mesh.follow([peer('bob', 1)]);
+  await pass(20);
+  assert.deepEqual(sent, [['describe', 1, 'offer']]);
+});
+
 test('a description and each candidate are applied once, in whichever snapshots they come', async (context) => {
   const {mesh, connections, sent, pass} = stage(context);
   for (const link of [
@@ -151,6 +159,8 @@ test('a dead link asks once for a new one', async (context) => {
   await pass(60_000);
   assert.deepEqual(dead(), ['malformed', 'failed', 'cut', 'never']);
   assert.equal(connections.length, 5);
+  const haveConnected = sent.filter(([name]) => name === 'reconnect').map(([, , hasConnected]) => hasConnected);
+  assert.deepEqual(haveConnected, [false, true, true, false]);
 });
 
 test('a new network replaces only the links that are not connected', async (context) => {
@@ -158,7 +168,7 @@ test('a new network replaces only the links that are not connected', async (cont
   mesh.follow([peer('bob', 1), peer('carol', 2)]);
   connections[0].enter('connected');
   mesh.retry();
-  assert.deepEqual(sent, [['reconnect', 2]]);
+  assert.deepEqual(sent, [['reconnect', 2, false]]);
 });
 
 test('the camera gets less as the call grows, and a newcomer gets the current tracks', async (context) => {

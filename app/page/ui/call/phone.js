@@ -69,11 +69,11 @@ async function begin(target, options) {
 }
 
 /**
- * A toast would be gone before the user has followed its advice.
+ * Says why a call has not come about. A toast would be gone before the user has followed its advice.
  * @param {Target} target
  * @param {string} reason
  */
-function showFailure({id}, reason) {
+export function showFailure({id}, reason) {
   const done = button(t('done'), () => dialog.close(), 'main', {autofocus: true});
   const dialog = openDialog(t(id ? 'call.join.failed' : 'call.start.failed'), h('p', {}, reason), buttonRow(done));
 }

@@ -2,7 +2,7 @@
 
 /** @import {ShownName} from '#api' */
 /** @import {DeviceKind} from '../state/call-settings.js' */
-/** @import {OwnCall} from '../state/calls.js' */
+/** @import {OwnCall, Peer} from '../state/calls.js' */
 /** @import {Source} from './link.js' */
 
 import {call, callQuietly} from '../api/connection.js';
@@ -71,6 +71,11 @@ export class CallSession {
    * @type {Set<string>}
    */
   reached = new Set();
+  /**
+   * The peers that cannot be reached. The program says why only while it has a link to them.
+   * @type {Peer[]}
+   */
+  unreachable = [];
   /** @type {string[]} */
   speaking = [];
   /** @type {End | undefined} */
@@ -196,6 +201,8 @@ export class CallSession {
     }
     if (own.state === 'ended') return this.#close(own.end ?? 'failed');
     this.own = own;
+    const earlier = (/** @type {Peer} */ peer) => this.unreachable.find(({device}) => device === peer.device) ?? peer;
+    this.unreachable = own.peers.map((peer) => (peer.link ? peer : earlier(peer))).filter(({problem}) => problem);
     this.#updateRingBack();
     this.mesh.follow(own.peers);
     this.#send();

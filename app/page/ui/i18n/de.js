@@ -170,6 +170,8 @@ export default {
   'call.end.moved': 'Der Anruf läuft in einem anderen Fenster weiter.',
   'call.end.removed': 'Der Anruf ist beendet, weil Sie in diesem Chat nicht mehr schreiben können.',
   'call.end.unanswered': 'Keine Antwort.',
+  'call.end.unconnected':
+    'Der Anruf ließ sich nicht verbinden. Ein Testanruf unter Einstellungen → Anrufe zeigt vielleicht den Grund.',
   'call.fullscreen': 'Vollbild',
   'call.hang-up': 'Auflegen',
   'call.ignore': 'Ignorieren',

@@ -165,6 +165,7 @@ export default {
   'call.end.moved': 'The call continues in another window.',
   'call.end.removed': 'The call has ended because you can no longer write in this chat.',
   'call.end.unanswered': 'No answer.',
+  'call.end.unconnected': 'The call could not be connected. A test call in Settings → Calls may show why.',
   'call.fullscreen': 'Full screen',
   'call.hang-up': 'End call',
   'call.ignore': 'Ignore',

@@ -80,10 +80,20 @@ export const progressText = (session) =>
   waitingText(session) || formatDuration((performance.now() - (session.connectedAt ?? 0)) / 1000);
 
 /**
+ * Says for each peer that cannot be reached why that is so.
+ * @param {CallSession} session
+ */
+export const problemsOf = ({unreachable}) =>
+  unreachable.flatMap(({account, problem}) =>
+    problem ? t(`call.problem.${problem}`, {who: nameText(nameOfAccount(account))}) : [],
+  );
+
+/**
  * Returns the warnings about a call as a whole.
  * @param {CallSession} session
  */
-export function warningsOf({own, troubles, capture}) {
+export function warningsOf(session) {
+  const {own, troubles, capture} = session;
   const peers = own?.peers ?? [];
   const nameOf = (/** @type {string} */ device) => {
     const peer = peers.find((peer) => peer.device === device);
@@ -91,7 +101,7 @@ export function warningsOf({own, troubles, capture}) {
   };
   const pairs = troubles.apart.map((pair) => pair.map(nameOf)).filter((names) => names.every(Boolean));
   return [
-    ...peers.flatMap(({device, problem}) => (problem ? t(`call.problem.${problem}`, {who: nameOf(device)}) : [])),
+    ...problemsOf(session),
     ...pairs.map(([one, other]) => t('call.apart', {one, other})),
     ...(troubles.isBehind ? [t('call.behind')] : []),
     ...(capture.tracks.microphone?.muted ? [t('call.microphone.paused')] : []),
@@ -112,9 +122,9 @@ function avatarKeyOf(account) {
  * @param {Peer} peer
  * @param {CallSession} session
  */
-function noteOn({device, problem}, {mesh, reached}) {
+function noteOn({device}, {mesh, reached, unreachable}) {
   const link = mesh.links.get(device);
-  if (problem) return t('call.unreachable');
+  if (unreachable.some((peer) => peer.device === device)) return t('call.unreachable');
   if (!link?.isConnected) return t(reached.has(device) ? 'call.reconnecting' : 'call.connecting');
   if (link.status?.paused) return t('call.paused');
   return link.isPoor ? t('call.poor') : '';

@@ -2,12 +2,13 @@
 
 /** @import {CallSession} from '../../call/session.js' */
 
+import {showFailure} from '../../call/phone.js';
 import {t} from '../../i18n/texts.js';
 import {announce} from '../../lib/dom.js';
 import {nameText} from '../../state/names.js';
 import {toast} from '../../widgets/toast.js';
 import {CallBar} from './bar.js';
-import {othersIn, waitingText} from './people.js';
+import {othersIn, problemsOf, waitingText} from './people.js';
 import {CallScreen} from './screen.js';
 
 /** Time between two updates of the duration, milliseconds. */
@@ -58,12 +59,16 @@ export class CallView {
   }
 
   #close() {
-    const {end, target, own} = this.session;
+    const {end, target, own, connectedAt} = this.session;
     clearInterval(this.#clock);
     this.#unsubscribe();
     this.#shown?.close();
     this.#shown = undefined;
-    if (end && end !== 'left') toast(t(`call.end.${end}`, {who: nameText(target.name)}));
+    const [problem] = problemsOf(this.session);
+    // The other side may have given up first.
+    const hasFailed = connectedAt === undefined && (end === 'lost' || (end === 'ended' && problem));
+    if (hasFailed) showFailure(target, problem ?? t('call.end.unconnected'));
+    else if (end && end !== 'left') toast(t(`call.end.${end}`, {who: nameText(target.name)}));
     else if (own) announce(t('call.end.ended'));
   }
 }
