@@ -235,13 +235,15 @@ async fn close_phone(world: &mut World) -> impl FnMut() -> Vec<String> + use<> {
 
 /// Returns what a peek of the phone makes of the last call: its state, and its outcome.
 async fn peek(world: &mut World) -> Option<(Option<CallState>, CallOutcome)> {
-    world.peek("phone").await.events.into_iter().rev().find_map(|peeked| match peeked.event {
+    let calls = world.peek("phone").await.events.into_iter().filter_map(|peeked| match peeked.event {
         Event::Message(message) => match message.notice? {
-            ChatNotice::Call { outcome, .. } => Some((peeked.call, outcome)),
+            ChatNotice::Call { outcome, .. } => Some((message.sent, (peeked.call, outcome))),
             _ => None,
         },
         _ => None,
-    })
+    });
+    // The messages of a group that the phone has yet to join are reported last.
+    calls.max_by_key(|(sent, _)| *sent).map(|(_, call)| call)
 }
 
 #[test]
