@@ -4,6 +4,7 @@
 use std::collections::VecDeque;
 use std::io::{self, IoSliceMut};
 use std::net::{IpAddr, SocketAddr};
+use std::sync::Arc;
 
 use foldhash::HashMap;
 use parking_lot::Mutex;
@@ -11,13 +12,17 @@ use posthouse_federation::rate_limit::subnet;
 use quinn_udp::{RecvMeta, UdpSocketState};
 use tokio::io::Interest;
 use tokio::net::UdpSocket;
-use tokio::sync::mpsc;
+use tokio::sync::{OwnedSemaphorePermit, Semaphore, mpsc};
 
 use crate::metric_names::count_drop;
 use crate::switch::{Transmit, Via};
 
 /// Maximum number of packets that wait for one stream. A key frame fits.
 const MAX_QUEUED: usize = 128;
+/// Number of packets that may always wait for a stream, so that slow streams cannot silence the others.
+const ALWAYS_QUEUED: usize = 4;
+/// Maximum size of all further packets that wait, for all streams together, bytes.
+const MAX_BACKLOG: usize = 32 * 1024 * 1024;
 /// Maximum number of streams without an allocation. A further one displaces the oldest.
 const MAX_NEWCOMERS: usize = 512;
 /// Maximum number of streams without an allocation from one address. A further one is refused.
@@ -52,8 +57,16 @@ impl Datagrams {
     }
 }
 
+/// A packet that waits for its stream.
+pub(crate) struct Queued {
+    pub(crate) bytes: Vec<u8>,
+    _backlog: Option<OwnedSemaphorePermit>,
+}
+
 pub(crate) struct Outlets {
     pub(crate) sockets: Vec<Datagrams>,
+    /// One permit for each byte of [`MAX_BACKLOG`].
+    backlog: Arc<Semaphore>,
     streams: Mutex<Streams>,
 }
 
@@ -61,7 +74,7 @@ pub(crate) struct Outlets {
 struct Streams {
     last: u64,
     /// Removing a queue ends its stream.
-    queues: HashMap<u64, mpsc::Sender<Vec<u8>>>,
+    queues: HashMap<u64, mpsc::Sender<Queued>>,
     /// The streams that have no allocation, with their networks, oldest first.
     newcomers: VecDeque<(u64, IpAddr)>,
 }
@@ -86,7 +99,7 @@ impl Streams {
 
 impl Outlets {
     pub(crate) fn new(sockets: Vec<Datagrams>) -> Self {
-        Self { sockets, streams: Mutex::default() }
+        Self { sockets, backlog: Arc::new(Semaphore::new(MAX_BACKLOG)), streams: Mutex::default() }
     }
 
     pub(crate) fn send(&self, Transmit { to, bytes }: Transmit) {
@@ -94,17 +107,30 @@ impl Outlets {
             Via::Udp { socket, local } => {
                 self.sockets.get(socket).is_some_and(|socket| socket.send(to.remote, local, &bytes).is_ok())
             }
-            Via::Stream(id) => {
-                self.streams.lock().queues.get(&id).is_some_and(|queue| queue.try_send(bytes).is_ok())
-            }
+            Via::Stream(id) => self.enqueue(id, bytes).is_some(),
         };
         if !is_sent {
             count_drop("not-sent");
         }
     }
 
+    fn enqueue(&self, id: u64, bytes: Vec<u8>) -> Option<()> {
+        let streams = self.streams.lock();
+        let queue = streams.queues.get(&id)?;
+        let backlog = if MAX_QUEUED - queue.capacity() < ALWAYS_QUEUED {
+            None
+        } else {
+            Some(
+                Arc::clone(&self.backlog)
+                    .try_acquire_many_owned(u32::try_from(bytes.capacity()).ok()?)
+                    .ok()?,
+            )
+        };
+        queue.try_send(Queued { bytes, _backlog: backlog }).ok()
+    }
+
     /// Registers a new stream, and returns its number and its queue. Returns `None` if its address has too many.
-    pub(crate) fn open(&self, from: IpAddr) -> Option<(u64, mpsc::Receiver<Vec<u8>>)> {
+    pub(crate) fn open(&self, from: IpAddr) -> Option<(u64, mpsc::Receiver<Queued>)> {
         let mut streams = self.streams.lock();
         streams.last += 1;
         let (id, (sender, receiver)) = (streams.last, mpsc::channel(MAX_QUEUED));
@@ -158,6 +184,24 @@ mod tests {
         let queues: Vec<_> =
             (0..=MAX_NEWCOMERS).map(|number| outlets.open(address(number)).unwrap().1).collect();
         assert!(queues[0].is_closed() && !queues[1].is_closed() && !established.is_closed());
+    }
+
+    #[test]
+    fn slow_streams_share_one_backlog_and_silence_no_other() {
+        let outlets = Outlets::new(Vec::new());
+        let fill = |number| {
+            let (id, queue) = outlets.open(address(number)).unwrap();
+            let to = Route { remote: SocketAddr::new(address(number), 1), via: Via::Stream(id) };
+            for _ in 0..MAX_QUEUED {
+                outlets.send(Transmit { to, bytes: vec![0; 2048] });
+            }
+            queue
+        };
+        let slow: Vec<_> = (0..256).map(fill).collect();
+        assert_eq!(slow.iter().map(|queue| (queue.len() - ALWAYS_QUEUED) * 2048).sum::<usize>(), MAX_BACKLOG);
+        assert_eq!(fill(256).len(), ALWAYS_QUEUED);
+        drop(slow);
+        assert_eq!(fill(257).len(), MAX_QUEUED);
     }
 
     #[test]

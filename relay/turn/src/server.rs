@@ -18,7 +18,7 @@ use tokio_util::task::TaskTracker;
 
 use crate::listeners::Listeners;
 use crate::metric_names::count_drop;
-use crate::outlets::{Datagrams, Outlets};
+use crate::outlets::{Datagrams, Outlets, Queued};
 use crate::packet::{self, HEAD, MAX_PACKET};
 use crate::shared::SharedSwitch;
 use crate::switch::{Route, Via};
@@ -202,12 +202,12 @@ impl TurnServer {
 
 async fn write_stream(
     mut writer: impl AsyncWrite + Unpin,
-    mut queue: mpsc::Receiver<Vec<u8>>,
+    mut queue: mpsc::Receiver<Queued>,
 ) -> io::Result<()> {
     // One write for each packet, because some clients take only the first packet from a TLS record.
-    while let Some(bytes) = queue.recv().await {
+    while let Some(packet) = queue.recv().await {
         let write = async {
-            writer.write_all(&bytes).await?;
+            writer.write_all(&packet.bytes).await?;
             writer.flush().await
         };
         timeout(STREAM_TIMEOUT, write).await??;

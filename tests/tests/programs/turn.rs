@@ -9,8 +9,9 @@ use anyhow::{Context as _, Result, ensure};
 use posthouse_load::{LoadClient, RelayApi};
 use posthouse_relay::config::{TurnTransport, TurnUrl};
 use posthouse_relay::turn::client::{Client, Command, Event};
+use posthouse_spec::cbor::Text;
 use posthouse_spec::client::http::TicketResponse;
-use posthouse_spec::turn::TICKET_PATH;
+use posthouse_spec::turn::{TICKET_PATH, TurnTicket};
 use posthouse_tests::{Network, ProcessGuard, Programs, RelayProcess, tools, until};
 use tokio::net::{TcpStream, UdpSocket};
 
@@ -38,6 +39,13 @@ fn urls(api: &RelayApi) -> Result<Vec<TurnUrl>> {
 async fn ticket(web: &reqwest::Client, url: &str, user: &LoadClient) -> Result<TicketResponse> {
     let answer = web.post(format!("{url}{TICKET_PATH}")).bearer_auth(user.token()).send().await?;
     Ok(answer.error_for_status()?.json().await?)
+}
+
+async fn ask(socket: &UdpSocket, client: &mut Client, command: Command<'_>) -> Result<Event> {
+    socket.send(&client.encode(command).context("a request")?).await?;
+    let mut answer = [0; 256];
+    let length = socket.recv(&mut answer).await?;
+    client.decode(&answer[..length]).context("a malformed answer")
 }
 
 /// Lets two of coturn's clients send five packets to each other. Returns whether all have arrived, and the output.
@@ -211,7 +219,15 @@ async fn a_hundred_thousand_requests_without_a_ticket_fill_neither_memory_nor_lo
     let mut network = Network::new()?;
     network.start(DOMAIN).await?;
     let relay = network.relay(DOMAIN);
-    let server = SocketAddr::from((Ipv4Addr::LOCALHOST, urls(&api(relay).await?)?[0].port));
+    let api = api(relay).await?;
+    let server = SocketAddr::from((Ipv4Addr::LOCALHOST, urls(&api)?[0].port));
+    let TicketResponse { name, password } =
+        ticket(&reqwest::Client::new(), &relay.http_url(), &sign_up(&api).await?).await?;
+    let mut client = Client::new(&TurnTicket { name: Text::new(name)?, password: Text::new(password)? });
+    let caller = UdpSocket::bind((Ipv4Addr::LOCALHOST, 0)).await?;
+    caller.connect(server).await?;
+    ask(&caller, &mut client, Command::Allocate).await?;
+    ensure!(matches!(ask(&caller, &mut client, Command::Allocate).await?, Event::Allocated(_)));
     let (memory, log) = (relay.resident_kib()?, relay.log_length()?);
     let request = Client::default().encode(Command::Allocate).context("a request")?;
     // Its attribute claims to be longer than the packet.
@@ -224,12 +240,12 @@ async fn a_hundred_thousand_requests_without_a_ticket_fill_neither_memory_nor_lo
         for packet in [&malformed, &request, &request, &request, &request] {
             socket.send(packet).await?;
         }
-        for _ in 0..4 {
-            let mut answer = [0; 128];
-            let length = socket.recv(&mut answer).await?;
-            ensure!(Client::default().decode(&answer[..length]) == Some(Event::Refused(401)));
+        // The server handles packets in order, so this also keeps its socket from overflowing.
+        if number % 10 == 9 {
+            ensure!(ask(&caller, &mut client, Command::Refresh(600)).await? == Event::Done);
         }
     }
+    relay.until_metric("posthouse_turn_dropped_total", "malformed", |count| count >= 25_000.0).await?;
     // Even 200 bytes for each request would exceed this.
     let grown = relay.resident_kib()?.saturating_sub(memory);
     ensure!(grown < 16 * 1024, "the relay has grown by {grown} KiB");

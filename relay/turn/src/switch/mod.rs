@@ -12,7 +12,7 @@ use std::net::SocketAddr;
 use std::sync::Arc;
 
 use metrics::Counter;
-use posthouse_federation::rate_limit::{Rate, RateLimiter, subnet};
+use posthouse_federation::rate_limit::{Rate, RateLimiter, TokenBucket, subnet};
 use posthouse_spec::turn::TurnTicket;
 use posthouse_spec::{AccountId, DeviceId, Malformed, Millis};
 use rand::rngs::StdRng;
@@ -34,6 +34,8 @@ use crate::ticket;
 
 /// Rate of answers over UDP to requests without a ticket, for each address. The sender of such a request may be forged.
 const UNSIGNED_ANSWERS: Rate = Rate::per_second(20).with_burst(100);
+/// Rate of such answers to all addresses that have no allocation. While it is used up, new clients can still connect over TCP.
+const ALL_UNSIGNED_ANSWERS: Rate = Rate::per_second(5000);
 /// Maximum number of addresses whose rate is tracked. Above it, the least active ones are forgotten.
 const MAX_ADDRESSES: usize = 16_384;
 /// Bytes that a packet counts in addition to its payload: about its IP, UDP and TURN headers. So empty packets are limited too.
@@ -53,6 +55,7 @@ pub struct Switch {
     table: Table,
     nonces: Nonces,
     unsigned: RateLimiter<SocketAddr>,
+    all_unsigned: TokenBucket,
     /// The secret of the tickets. It is never stored, so no ticket outlasts a restart.
     secret: [u8; 32],
     rng: StdRng,
@@ -74,6 +77,7 @@ impl Switch {
             table: Table::new(limits),
             nonces: Nonces::new(rng.random()),
             unsigned: RateLimiter::new(UNSIGNED_ANSWERS, MAX_ADDRESSES),
+            all_unsigned: TokenBucket::default(),
             secret: rng.random(),
             rng,
             forwarded: metrics::counter!(BYTES),
@@ -172,12 +176,15 @@ impl Switch {
             return Ok(());
         }
         // A client with an allocation has its own budget, so that others behind the same NAT cannot keep it from renewing its nonce.
-        let key = if self.has_allocation(route, *now) {
-            route.client()
+        let taken = if self.has_allocation(route, *now) {
+            self.unsigned.take(route.client(), *now)
         } else {
-            SocketAddr::new(subnet(route.remote.ip()), 0)
+            let network = SocketAddr::new(subnet(route.remote.ip()), 0);
+            self.unsigned
+                .take(network, *now)
+                .and_then(|()| self.all_unsigned.take(ALL_UNSIGNED_ANSWERS, 1, *now))
         };
-        self.unsigned.take(key, *now).map_err(|_| "no-ticket")
+        taken.map_err(|_| "no-ticket")
     }
 
     fn send(&mut self, from: &Route, message: &Message<'_>, now: Millis) -> Result<Transmit, &'static str> {

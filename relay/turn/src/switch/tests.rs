@@ -356,6 +356,23 @@ fn an_address_without_a_ticket_gets_few_answers_over_udp() {
 }
 
 #[test]
+fn forged_addresses_get_a_limited_number_of_answers_in_total() {
+    let mut bed = TestBed::new(limits(), 21);
+    let (mut caller, _) = bed.pair(1);
+    bed.pass(1000);
+    let (request, via) = (Client::default().encode(Allocate).unwrap(), caller.route.via);
+    let answered = (0..6000).filter(|network| {
+        let remote = (Ipv6Addr::new(0x2001, 0xdb8, 0, *network, 0, 0, 0, 1), 1).into();
+        bed.switch.receive(Route { remote, via }, &request, bed.now).is_some()
+    });
+    assert_eq!(answered.count(), 5000);
+    assert!(matches!(bed.ask(&mut caller, Binding), Event::Reflected(_)));
+    let ticket = bed.ticket(2);
+    let stream = bed.connect_via(&ticket, Via::Stream(1));
+    bed.allocate(stream);
+}
+
+#[test]
 fn requests_without_a_ticket_store_nothing() {
     let mut bed = TestBed::new(limits(), 19);
     let forged = TestBed::new(limits(), 20).ticket(1);
