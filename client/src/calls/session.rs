@@ -162,9 +162,13 @@ impl Session {
         outbox: &mut Outbox,
     ) {
         let Some(peer) = self.links.remove_numbered(link) else { return };
-        let failures = self.failures.entry(peer.device).or_default();
-        *failures = if has_connected { 0 } else { failures.saturating_add(1) };
-        match *failures {
+        let failures = if has_connected {
+            0
+        } else {
+            self.failures.get(&peer.device).map_or(1, |count| count.saturating_add(1))
+        };
+        self.failures.insert(peer.device, failures);
+        match failures {
             0 | 1 => self.join_soon(around.now),
             MAX_FAILURES..
                 if self.is_with(peer.account)
