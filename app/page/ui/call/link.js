@@ -13,8 +13,8 @@ export const SOURCES = /** @type {const} */ (['microphone', 'camera', 'screen'])
 /** Fewer codecs make a smaller offer. Every browser has these. */
 const CODECS = /^(audio\/opus|video\/vp8|video\/rtx)$/i;
 /**
- * Maximum time for which candidates are collected before they are sent, milliseconds. Each side's wait delays the sound,
- * but in a group every device has to receive the signals of every link.
+ * Maximum time for which candidates are collected before they are sent, milliseconds. Each side's wait delays the
+ * sound, but in a group every device has to receive the signals of every link.
  */
 const GATHERING_TIME = {pair: 20, group: 500};
 /** Maximum time from the creation of a link until it is connected, milliseconds. */
