@@ -63,8 +63,9 @@ export const unplug = (page, source) => page.evaluate((source) => window.probe.u
 
 async function reads(page, reading, expected, timeout = TIMEOUT) {
   const wanted = JSON.stringify(expected.toSorted());
-  for (const end = Date.now() + timeout; ;) {
-    const found = JSON.stringify((await page.evaluate((reading) => window.probe[reading](), reading)).sort());
+  const read = ([reading, start]) => window.probe[reading](start);
+  for (const start = Date.now(), end = start + timeout; ;) {
+    const found = JSON.stringify((await page.evaluate(read, [reading, start])).sort());
     if (found === wanted) return;
     if (Date.now() > end) throw new Error(`the ${reading} are ${found}, and not ${wanted}`);
     await new Promise((resolve) => setTimeout(resolve, 100));
@@ -78,6 +79,8 @@ function inPage(own) {
   /** Time for which a page is watched, milliseconds. A tone that has ended is gone from all buffers by then. */
   const WATCH_TIME = 1200;
   const BLINK_TIME = 250;
+  /** Time within which a picture that moves has blinked, milliseconds. A busy machine sends few frames. */
+  const MOTION_TIME = 8000;
   const FFT_SIZE = 4096;
   const toneOf = (number) => 400 + 200 * number;
   const colourOf = (number) => [1, 2, 4].map((bit) => ((number + 1) & bit ? 150 : 70));
@@ -109,7 +112,8 @@ function inPage(own) {
     let isLit = false;
     const timer = setInterval(() => {
       if (stream.getTracks()[0].readyState === 'ended') clearInterval(timer);
-      isLit = !isLit;
+      // A regular blink could look still at a low frame rate.
+      if (Math.random() < 0.75) isLit = !isLit;
       pen.fillStyle = isLit ? '#fff' : '#000';
       pen.fillRect(isScreen ? 290 : 0, 0, 30, 30);
     }, BLINK_TIME);
@@ -177,8 +181,11 @@ function inPage(own) {
     return [...found];
   }
 
-  /** Returns the people whose picture blinks in this column of a grid of 32 by 18. */
-  async function pictures(column) {
+  /** When each corner of each person was last seen lit, and dark. */
+  const sightings = new Map();
+
+  /** Returns the people whose picture is shown, and has blinked since `start` in this column of a grid of 32 by 18. */
+  async function pictures(column, start) {
     const pen = new OffscreenCanvas(32, 18).getContext('2d', {willReadFrequently: true});
     const at = (x, y) => pen.getImageData(x, y, 1, 1).data;
     const isOwn = (video) => tracks.some(({track}) => video.srcObject.getTracks().includes(track));
@@ -189,11 +196,15 @@ function inPage(own) {
         pen.drawImage(video, 0, 0, 32, 18);
         const [ground, [corner]] = [at(2, 15), at(column, 1)];
         const number = NUMBERS.find((one) => colourOf(one).every((part, index) => Math.abs(ground[index] - part) < 30));
-        if (corner > 215) seen.add(`${number} lit`);
-        if (corner < 35) seen.add(`${number} dark`);
+        if (corner >= 35 && corner <= 215) continue;
+        seen.add(number);
+        sightings.set(`${column} ${number} ${corner > 215}`, Date.now());
       }
     });
-    return NUMBERS.filter((number) => seen.has(`${number} lit`) && seen.has(`${number} dark`));
+    const since = Math.max(start, Date.now() - MOTION_TIME);
+    const hasBlinked = (number) =>
+      [true, false].every((isLit) => sightings.get(`${column} ${number} ${isLit}`) >= since);
+    return NUMBERS.filter((number) => seen.has(number) && hasBlinked(number));
   }
 
   async function pathOf(peer) {
@@ -212,8 +223,8 @@ function inPage(own) {
     errors,
     toasts,
     tones,
-    cameras: () => pictures(1),
-    screens: () => pictures(30),
+    cameras: (start) => pictures(1, start),
+    screens: (start) => pictures(30, start),
     sources: () => live().map(({source}) => source),
     connections: () => peers.map((peer) => peer.signalingState).filter((state) => state !== 'closed'),
     players: () => playing('audio, video').map((player) => player.localName),
