@@ -12,6 +12,9 @@ import {checkProblems, does, play, setup, until} from './stage.mjs';
 
 const [network, argument] = process.argv.slice(2);
 
+/** Any route through a TURN server. Chromium may keep a TCP path that has worked first, even where UDP works too. */
+const RELAYED = /^(udp|tcp|tls) /;
+
 const twoRelays = async (a, b = a) => [await Relay.create('a.example', a), await Relay.create('b.example', b)];
 
 /** Returns Alice and Bob, who are at home, each behind a router, and have their chat open. */
@@ -79,7 +82,7 @@ async function nat(cast) {
 
   console.log('strict routers do not');
   for (const {site} of [alice, bob]) site.useStrictNat();
-  await talk(alice, bob, /^udp/);
+  await talk(alice, bob, RELAYED);
   return [alice, bob];
 }
 
@@ -103,10 +106,10 @@ async function ipv6(cast) {
   console.log('both have only IPv6');
   await talk(alice, bob, /^direct/);
   await usePrivateCalls(bob);
-  await talk(alice, bob, /^udp b.example/);
+  await talk(alice, bob, / b.example$/);
   console.log('one has only IPv6, and the other only IPv4');
   await alice.choose('carol');
-  await talk(carol, alice, /^udp/);
+  await talk(carol, alice, RELAYED);
   return [alice, bob, carol];
 }
 
@@ -126,8 +129,8 @@ async function forwardedPort(cast) {
 async function loss(cast) {
   const people = await twoHomes(cast, await twoRelays(), strictNat);
   for (const {site} of people) await site.setWire(12, 0.05);
-  await talk(...people, /^(udp|tcp|tls)/);
-  await connect(...people.toReversed(), /^(udp|tcp|tls)/);
+  await talk(...people, RELAYED);
+  await connect(...people.toReversed(), RELAYED);
   await keepTalking(people, 30);
   await hangUp(...people);
   return people;
@@ -136,7 +139,7 @@ async function loss(cast) {
 async function newAddress(cast) {
   const people = await twoHomes(cast, await twoRelays(), strictNat);
   const [alice, bob] = people;
-  await connect(alice, bob, /^udp/);
+  await connect(alice, bob, RELAYED);
   for (const [what, cause] of [
     ['the caller moves to another network', () => alice.site.changeNetwork()],
     ['the router of the callee gets another address', () => bob.site.changePublicAddress()],
@@ -164,7 +167,7 @@ async function killedRelay(cast) {
 
   console.log('the relay that carries a call is killed, and started again');
   for (const {site} of people) site.useStrictNat();
-  await connect(...people, /^udp/);
+  await connect(...people, RELAYED);
   const route = await routeOf(people[0]);
   const carrier = relays.find(({domain}) => route.endsWith(domain));
   console.log(`  sound again after ${await interrupt(people, () => carrier.kill().then(() => carrier.start()))} ms`);
@@ -191,6 +194,7 @@ async function coturn(cast) {
   const calls = `turn_urls = ${JSON.stringify(urls)}\nturn_secret_file = "turn-secret"`;
   const [alice, bob] = await twoHomes(cast, await twoRelays({calls}, {calls: 'enabled = false'}), strictNat);
   const through = (transport) => new RegExp(`^${transport} ${site.address}$`);
+  for (const person of [alice, bob]) person.site.allowOnly('tcp dport 443', 'meta l4proto udp');
   await connect(alice, bob, through('udp'));
   await keepTalking([alice, bob], 15);
   assert.equal((await opened(alice.page)).connections, 1);
@@ -212,8 +216,8 @@ async function released(cast) {
   await sitDown(bob, alice);
 
   console.log('Bob, whose relay is the released one, talks through that of Alice');
-  await talk(alice, bob, /^udp a.example/);
-  await talk(bob, alice, /^udp a.example/);
+  await talk(alice, bob, / a.example$/);
+  await talk(bob, alice, / a.example$/);
 
   /** Returns all that Carol's released client shows of what happens in a chat of Bob. */
   async function shown(title, chat, act) {
@@ -241,7 +245,7 @@ async function released(cast) {
   });
   assert.deepEqual(direct, ['[Voice call. Update Posthouse to answer.]']);
   const group = await shown('Garden', 'Garden', async () => {
-    await connect(bob, alice, /^udp a.example/, 'Video call');
+    await connect(bob, alice, / a.example$/, 'Video call');
     for (const person of [alice, bob]) await press(person, 'Leave call');
     await areOut(alice, bob);
   });
@@ -253,7 +257,7 @@ async function long(cast) {
   const people = await twoHomes(cast, await twoRelays(), strictNat);
   // So both kinds of allocation have to be renewed.
   people[1].site.allowOnly('meta l4proto tcp');
-  await connect(...people, /^(udp|tcp|tls)/);
+  await connect(...people, RELAYED);
   const links = () => Promise.all(people.map(async ({page}) => (await opened(page)).connections));
   const [began, first] = [Date.now(), await links()];
   for (let minute = 1; minute <= Number(argument); minute += 1) {

@@ -1,6 +1,6 @@
 /**
- * Measures how long a call takes to ring and to have sound, in turns with a bare WebRTC page. The argument is the number
- * of calls. `docs/develop/benchmarks.md` describes the method.
+ * Measures how long a call takes to ring and to have sound, in turns with a bare WebRTC page. The argument is the
+ * number of calls. `docs/develop/benchmarks.md` describes the method.
  */
 
 import {setTimeout as sleep} from 'node:timers/promises';

@@ -1,5 +1,5 @@
 /**
- * Relays and people in a simulated internet. The test creates the sites and their wires (`tests/internet/src/script.rs`).
+ * Relays and people in a simulated internet. `tests/internet/src/script.rs` creates the sites and their wires.
  *
  * Relays have names and certificates, and use the standard ports. Every program and every browser runs at a site, and
  * can reach nothing but other sites.
@@ -80,13 +80,10 @@ export class Site {
     this.#setChain('strict', 'type nat hook postrouting priority 90;', 'oifname wan masquerade fully-random');
   }
 
-  /** Lets the router drop outgoing packets, unless they match an expression of nftables. */
-  allowOnly(match) {
-    this.#setChain(
-      'firewall',
-      'type filter hook forward priority -5;',
-      `iifname lan ${match} accept\niifname lan drop`,
-    );
+  /** Lets the router drop outgoing packets, unless they match one of some expressions of nftables. */
+  allowOnly(...matches) {
+    const accepted = matches.map((match) => `iifname lan ${match} accept\n`).join('');
+    this.#setChain('firewall', 'type filter hook forward priority -5;', `${accepted}iifname lan drop`);
   }
 
   /** Lets the router forward ports to the machine, such as `tcp dport 443`. */
