@@ -1711,6 +1711,140 @@ export interface Methods {
       warnings: Warning[];
     };
   };
+  /** Shows the calls that are ringing or running. */
+  call_list: {
+    params: {
+      /** How long to keep trying to reach the relay, in milliseconds. */
+      timeout_ms?: number | null;
+    };
+    result: Lines['calls'] & {
+      warnings: Warning[];
+    };
+  };
+  /** Declines a call. All your devices stop ringing. */
+  call_decline: {
+    params: {
+      /** The call's id [default: every call that is ringing]. */
+      id?: string | null;
+      /** How long to keep trying to reach the relay, in milliseconds. */
+      timeout_ms?: number | null;
+    };
+    result: Lines['call-declined'] & {
+      warnings: Warning[];
+    };
+  };
+  /** Starts a call, or joins the one that is running in the chat. The event `calls` reports its progress. */
+  call_start: {
+    params: {
+      /** The chat: a person, or a group's name, id or id prefix. */
+      with: string;
+      /** Sends the media only through your own relay. */
+      private?: boolean | null;
+      /** Announces a video call. */
+      video?: boolean | null;
+      /** How long to keep trying to reach the relay, in milliseconds. */
+      timeout_ms?: number | null;
+    };
+    result: Lines['call-session'] & {
+      warnings: Warning[];
+    };
+  };
+  /** Joins a running call, or accepts a ringing one. You leave any other call. */
+  call_join: {
+    params: {
+      /** The call's id. */
+      id: string;
+      /** Sends the media only through your own relay. */
+      private?: boolean | null;
+      /** How long to keep trying to reach the relay, in milliseconds. */
+      timeout_ms?: number | null;
+    };
+    result: Lines['call-session'] & {
+      warnings: Warning[];
+    };
+  };
+  /** Hangs up. */
+  call_leave: {
+    params: {
+      /** The session. */
+      session: string;
+      /** How long to keep trying to reach the relay, in milliseconds. */
+      timeout_ms?: number | null;
+    };
+    result: {
+      warnings: Warning[];
+    };
+  };
+  /** Keeps a session alive. Call this every five seconds: a session ends after 30 seconds without it. */
+  call_keep: {
+    params: {
+      /** The session. */
+      session: string;
+      /** How long to keep trying to reach the relay, in milliseconds. */
+      timeout_ms?: number | null;
+    };
+    result: {
+      warnings: Warning[];
+    };
+  };
+  /** Sends this side's offer or answer for a link. */
+  call_describe: {
+    params: {
+      /** The session. */
+      session: string;
+      /** The link's `number`. */
+      link: number;
+      /** The session description (SDP), of at most 32 KiB. */
+      description: string;
+      /** How long to keep trying to reach the relay, in milliseconds. */
+      timeout_ms?: number | null;
+    };
+    result: {
+      warnings: Warning[];
+    };
+  };
+  /** Sends the ICE candidates that were found after the description. */
+  call_candidates: {
+    params: {
+      /** The session. */
+      session: string;
+      /** The link's `number`. */
+      link: number;
+      /** The candidates. */
+      candidates: string[];
+      /** How long to keep trying to reach the relay, in milliseconds. */
+      timeout_ms?: number | null;
+    };
+    result: {
+      warnings: Warning[];
+    };
+  };
+  /** Replaces a link that has failed. */
+  call_reconnect: {
+    params: {
+      /** The session. */
+      session: string;
+      /** The link's `number`. */
+      link: number;
+      /** Says that the link had connected before it failed. Otherwise, repeated failures end a direct call. */
+      has_connected?: boolean | null;
+      /** How long to keep trying to reach the relay, in milliseconds. */
+      timeout_ms?: number | null;
+    };
+    result: {
+      warnings: Warning[];
+    };
+  };
+  /** Returns your relay's TURN server with a new ticket, for a test call. */
+  call_servers: {
+    params: {
+      /** How long to keep trying to reach the relay, in milliseconds. */
+      timeout_ms?: number | null;
+    };
+    result: Lines['call-servers'] & {
+      warnings: Warning[];
+    };
+  };
   /** Lists your linked devices. */
   device_list: {
     params: {
@@ -2632,6 +2766,8 @@ export interface Methods {
       focused: boolean;
       /** The `key` of the open chat. After a reload, the page receives it back as `show`. */
       chat?: string | null;
+      /** Whether this window is in a call. The app does not lock itself during a call. */
+      in_call?: boolean;
     };
     result: null;
   };
@@ -2734,6 +2870,12 @@ export interface Events {
   receipt: Lines['receipt'];
   /** Someone has started or stopped typing. */
   typing: Lines['typing'];
+  /** The calls that are ringing or running have changed. Each event has the whole state. */
+  calls: Lines['calls'];
+  /** The line of a call has a new outcome or duration. */
+  'call-updated': Lines['call-updated'];
+  /** The line of a call is gone, because two crossed calls have become one. */
+  'call-merged': Lines['call-merged'];
   /** A contact was online. */
   presence: Lines['presence'];
   /** A room was created or joined, or its members changed. */
@@ -3356,6 +3498,41 @@ export interface Lines {
     /** The person's display name, if no alias leads to them. */
     shown?: ShownName;
   };
+  /** The calls that are ringing or running. Printed by `call list`, and by `listen` after each change. */
+  calls: {
+    type: 'calls';
+  } & CallsState;
+  /** This device's new session in a call. */
+  'call-session': {
+    type: 'call-session';
+    /** The session. */
+    session: CallSession;
+  };
+  /** Printed by `call decline`. */
+  'call-declined': {
+    type: 'call-declined';
+    /** The ids of the calls that were declined. */
+    calls: CallId[];
+  };
+  /** The TURN servers for a test call. */
+  'call-servers': {
+    type: 'call-servers';
+    /** The server of your relay; empty if it has none, or does not answer. */
+    ice_servers: IceServer[];
+  };
+  /** The line of a call has a new outcome or duration. Printed by `listen`. */
+  'call-updated': {
+    type: 'call-updated';
+  } & MessageView;
+  /**
+   * The line of a call is gone, because two calls that were started at the same time have become one, or because it
+   * ended before it could be sent. Printed by `listen`.
+   */
+  'call-merged': {
+    type: 'call-merged';
+    /** The `local` of the line. */
+    local: number;
+  };
   /** When a person was last online. Printed by `presence` and `listen`. */
   presence: {
     type: 'presence';
@@ -3694,6 +3871,111 @@ export interface BroadcastList {
   list: string;
   /** Recipients. */
   people: Alias[];
+}
+
+/** A running call. */
+export interface Call {
+  /** Id of the call. */
+  id: CallId;
+  /** The `key` of its chat. */
+  chat: Conversation;
+  /** Name of its chat; `null` for an unnamed group. */
+  name: ShownName | null;
+  /** Whether the chat is a group. */
+  is_group: boolean;
+  /** Whether it was started as a video call. */
+  video: boolean;
+  /** The account that has started it; `null` if this device does not have the call's line. */
+  caller: AccountId | null;
+  /** The accounts that have a device in the call, not counting this device. */
+  people: AccountId[];
+  /** What it means for this device. */
+  state: CallState;
+}
+
+/** Why a session has ended. */
+export type CallEnd =
+  /** The user has hung up. */
+  | 'left'
+  /** The others have hung up. */
+  | 'ended'
+  /** The other person has declined. */
+  | 'declined'
+  /** Nobody has answered. */
+  | 'unanswered'
+  /** The other person could no longer be reached. */
+  | 'lost'
+  /** The call already has as many devices as it can have. */
+  | 'full'
+  /** This device may no longer take part in the chat. */
+  | 'removed'
+  /** The program that handles the media has stopped responding, or the sync has ended. */
+  | 'failed';
+
+/** Id of a call, in lower-case hexadecimal. */
+export type CallId = string;
+
+/** A WebRTC connection that the program has to make. */
+export interface CallLink {
+  /** Identifies the link in its session. If it changes, replace the connection. */
+  number: number;
+  /** Whether this side makes the offer. */
+  offers: boolean;
+  /** Whether the connection must use only TURN servers, so that the peer does not learn this device's address. */
+  relay_only: boolean;
+  /** The TURN servers. */
+  ice_servers: IceServer[];
+  /** The peer's offer or answer (SDP), once it has arrived. It has not been parsed. */
+  description: string | null;
+  /** The ICE candidates that the peer has found since. The list only grows. */
+  candidates: string[];
+}
+
+/** What has become of a call, from the view of this account. */
+export type CallOutcome =
+  /** This account has joined, or another one has joined this account's call. */
+  | 'answered'
+  /** This account has declined, or the other person has declined this account's call. */
+  | 'declined'
+  /** Nobody has joined this account's call so far. */
+  | 'unanswered'
+  /** This account has neither joined nor declined so far. The call may still be ringing. */
+  | 'missed';
+
+/** Another device in this device's call. */
+export interface CallPeer {
+  /** The device. */
+  device: DeviceId;
+  /** Its account. */
+  account: AccountId;
+  /** Why the link cannot connect, if that is known in advance. */
+  problem: LinkProblem | null;
+  /** The link to it; `null` while a new one is being arranged. */
+  link: CallLink | null;
+}
+
+/** Id of one stay of a device in a call, in lower-case hexadecimal. */
+export type CallSession = string;
+
+/** What a running call means for this device. */
+export type CallState =
+  /** The device should ring. */
+  | 'ringing'
+  /** The device would ring, but is in another call. */
+  | 'waiting'
+  /** The user can join. */
+  | 'running'
+  /** The device is in the call. */
+  | 'joined';
+
+/** The calls that are running right now. Each value replaces the previous one completely. */
+export interface CallsState {
+  /** The running calls. A chat has at most one. */
+  calls: Call[];
+  /** This device's last session. After it has ended, it stays until the next one begins. */
+  own: OwnCall | null;
+  /** Display names of the people in the calls, by account. */
+  names: Record<AccountId, ShownName>;
 }
 
 /** State of a requested change. */
@@ -4075,6 +4357,18 @@ export type ChatNotice =
       notice: 'growth-allowed';
       /** The admin. */
       account: AccountId;
+    }
+  /** A voice or video call. Its message is a text from the caller. */
+  | {
+      notice: 'call';
+      /** Id of the call. While it is running, show that instead of the outcome. */
+      id: CallId;
+      /** Whether it was started as a video call. */
+      video: boolean;
+      /** What has become of it so far. */
+      outcome: CallOutcome;
+      /** Its duration, once somebody has hung up. */
+      seconds: number | null;
     }
   /** A notice from a newer version. */
   | {
@@ -4515,6 +4809,16 @@ export interface HistoryProgress {
   percent: number;
 }
 
+/** A TURN server with its credential, in the form of WebRTC's `RTCIceServer`. */
+export interface IceServer {
+  /** The server's URLs. */
+  urls: string[];
+  /** The TURN username. */
+  username: string;
+  /** The TURN password. */
+  credential: string;
+}
+
 /** The result of an import. */
 export interface ImportCounts {
   /** Number of new messages. */
@@ -4671,6 +4975,13 @@ export interface LinkPreview {
   /** A small JPEG picture. */
   picture?: Base64;
 }
+
+/** Why two devices cannot connect. */
+export type LinkProblem =
+  /** They need a TURN server, and no usable relay has one. */
+  | 'no-relay'
+  /** Each uses only its own relay, and their relays differ. */
+  | 'both-private';
 
 /** An event of the protocol. */
 export interface ListedEvent {
@@ -4836,7 +5147,7 @@ export interface Message {
   names: Record<AccountId, ShownName>;
   /** In search results: the file name that matched, if the text alone does not match. */
   matched_file?: string;
-  /** The content of a system message that has no `news`. A text has only the notice `passed-on`. */
+  /** The content of a system message that has no `news`. A text has only the notice `passed-on` or `call`. */
   notice?: ChatNotice;
   /**
    * The messenger from which the message was imported. Such a message has no `account`, and only this account has a
@@ -4882,6 +5193,8 @@ export type MessageContent =
   | 'files'
   /** Its `poll`. */
   | 'poll'
+  /** A voice or video call: `notice` has its outcome. */
+  | 'call'
   /** An event in the room: `news` has it as data, and `text` as a sentence. */
   | 'event'
   /** A note that the message was deleted for everyone. */
@@ -5163,6 +5476,35 @@ export interface OtherProfiles {
   /** The profile names, in alphabetical order. */
   profiles: string[];
 }
+
+/** This device's stay in a call. */
+export interface OwnCall {
+  /** The session. Only the program that has started it handles its media. */
+  session: CallSession;
+  /** Id of the call. It changes if two calls that were started at the same time become one. */
+  id: CallId;
+  /** The `key` of its chat. */
+  chat: Conversation;
+  /** Whether it was started as a video call. */
+  video: boolean;
+  /** Progress of the session. */
+  state: OwnCallState;
+  /** Why the session has ended. */
+  end: CallEnd | null;
+  /** The room's epoch on this device. If a peer's stays higher, this device may be missing a removal. */
+  epoch: Epoch;
+  /** The other devices in the call. Close the connection to a device as soon as it is missing here. */
+  peers: CallPeer[];
+}
+
+/** Progress of a session. */
+export type OwnCallState =
+  /** This device has started the call, and nobody has answered yet. */
+  | 'calling'
+  /** The call is in progress, even if no peer is connected at the moment. */
+  | 'active'
+  /** The session has ended. Turn off the microphone and the camera. */
+  | 'ended';
 
 /** This account's teams at its relay. */
 export interface OwnTeams {
@@ -6343,6 +6685,12 @@ export interface Texts {
   reaction?: string;
   /** Shown instead of `reaction` if the message has no text, or its text must not be shown. */
   reacted?: string;
+  /** Shown after the caller's name while a call rings. */
+  incoming_call?: string;
+  /** Shown after the caller's name when a call was missed. */
+  missed_call?: string;
+  /** Shown after the caller's name for a call that can be joined but does not ring, such as one in a large group. */
+  running_call?: string;
   /** The tray menu item that opens the window. */
   open: string;
   /** The tray menu item that quits the app. */

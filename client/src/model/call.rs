@@ -7,6 +7,7 @@ use posthouse_spec::{AccountId, CallId, CallSession, DeviceId, Epoch};
 use serde::{Deserialize, Serialize};
 
 use super::message::Conversation;
+use super::serde_names;
 use super::shown_name::ShownName;
 
 /// The calls that are running right now. Each value replaces the previous one completely.
@@ -28,7 +29,7 @@ pub struct Call {
     /// Id of the call.
     pub id: CallId,
     /// The `key` of its chat.
-    #[serde(with = "chat_key")]
+    #[serde(with = "serde_names::chat_key")]
     pub chat: Conversation,
     /// Name of its chat; `null` for an unnamed group.
     pub name: Option<ShownName>,
@@ -68,7 +69,7 @@ pub struct OwnCall {
     /// Id of the call. It changes if two calls that were started at the same time become one.
     pub id: CallId,
     /// The `key` of its chat.
-    #[serde(with = "chat_key")]
+    #[serde(with = "serde_names::chat_key")]
     pub chat: Conversation,
     /// Whether it was started as a video call.
     pub video: bool,
@@ -197,22 +198,4 @@ pub enum CallLineChange {
     Updated(u64),
     /// The message with this local number is gone, because its call has become part of another one, or ended before it could be sent.
     Merged(u64),
-}
-
-mod chat_key {
-    use serde::de::Error as _;
-    use serde::{Deserialize as _, Deserializer, Serializer};
-
-    use super::Conversation;
-
-    pub(super) fn serialize<S: Serializer>(chat: &Conversation, serializer: S) -> Result<S::Ok, S::Error> {
-        match chat {
-            Conversation::With(alias) => serializer.collect_str(alias),
-            Conversation::Room(room) => serializer.collect_str(room),
-        }
-    }
-
-    pub(super) fn deserialize<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Conversation, D::Error> {
-        String::deserialize(deserializer)?.parse().map_err(D::Error::custom)
-    }
 }
