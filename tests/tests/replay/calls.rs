@@ -17,6 +17,7 @@ use tokio::sync::mpsc;
 
 use crate::bed::machine::{is_inside, run, test_name};
 use crate::bed::{World, story};
+use crate::lapsed_decisions::follow_a_removed_founder;
 use crate::lives::for_each_seed;
 
 const STEP_MS: u64 = 100;
@@ -487,28 +488,14 @@ fn a_first_call_that_ends_before_it_could_be_sent_never_arrives() {
 #[test]
 fn a_removed_member_whom_a_move_has_brought_back_gets_no_link() {
     story(async |world| {
-        world.add_people("olga@a cara@a adam@b").await;
-        let group = world.group("olga", "cara adam").await;
-        let chat = Conversation::Room(group);
-        world.change("olga", &group, "admin", "adam").await;
-        world.add_people("mia@a").await;
-        world.change("olga", &group, "add", "mia").await;
-        world.joins("mia", &group).await;
+        let chat = Conversation::Room(follow_a_removed_founder(world).await);
+        assert!(matches!(try_call(world, "bob", &chat).await, Err(CallError::Held)));
+        // His relay must not tell him of the removal.
         world.cut("a", "b");
-        world.change("olga", &group, "remove", "mia").await;
-        world.offline("olga").await;
-        world.move_group("adam", &group).await;
-        world.offline("adam").await;
-        world.restore_links();
-        let is_back = async || {
-            world["cara"].client.room_moves(&group).await.is_ok_and(|moves| !moves.returned.is_empty())
-        };
-        world.until("cara sees that mia is back", is_back).await;
-        assert!(matches!(try_call(world, "cara", &chat).await, Err(CallError::Held)));
-        if try_call(world, "mia", &chat).await.is_ok() {
-            pass(world, 5_000).await;
-        }
-        assert!(state(world, "cara").calls.is_empty());
+        world.online("mal").await;
+        call(world, "mal", &chat).await;
+        pass(world, 5_000).await;
+        assert!(state(world, "bob").calls.is_empty());
     });
 }
 

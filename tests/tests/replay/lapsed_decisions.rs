@@ -178,7 +178,7 @@ fn an_addition_that_a_removed_admin_has_only_carried_over_counts() {
 }
 
 /// Mal moves the group without knowing of his removal, and is never online again to invite Olga.
-async fn follow_a_removed_founder(world: &mut World) -> RoomId {
+pub(crate) async fn follow_a_removed_founder(world: &mut World) -> RoomId {
     let group = split(world, Mover::Admin, Role::Member).await;
     world.say("bob", &Conversation::Room(group), "during the outage").await;
     world.offline("mal").await;
