@@ -6,8 +6,7 @@ use std::fmt;
 use posthouse_spec::{AccountId, CallId, CallSession, DeviceId, Epoch};
 use serde::{Deserialize, Serialize};
 
-use super::message::Conversation;
-use super::serde_names;
+use super::message::{Conversation, serde_names};
 use super::shown_name::ShownName;
 
 /// The calls that are running right now. Each value replaces the previous one completely.
@@ -29,7 +28,7 @@ pub struct Call {
     /// Id of the call.
     pub id: CallId,
     /// The `key` of its chat.
-    #[serde(with = "serde_names::chat_key")]
+    #[serde(with = "serde_names::conversation")]
     pub chat: Conversation,
     /// Name of its chat; `null` for an unnamed group.
     pub name: Option<ShownName>,
@@ -69,7 +68,7 @@ pub struct OwnCall {
     /// Id of the call. It changes if two calls that were started at the same time become one.
     pub id: CallId,
     /// The `key` of its chat.
-    #[serde(with = "serde_names::chat_key")]
+    #[serde(with = "serde_names::conversation")]
     pub chat: Conversation,
     /// Whether it was started as a video call.
     pub video: bool,

@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::message::Conversation;
+use super::message::{Conversation, serde_names};
 
 /// The draft of a chat or of one of its threads, or a draft that is queued for sending.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -130,27 +130,4 @@ pub enum DraftChange {
         /// The message's key.
         key: String,
     },
-}
-
-mod serde_names {
-    /// Serialization of a conversation as the alias of a person, or the id of a room.
-    pub(super) mod conversation {
-        use serde::de::Error as _;
-        use serde::{Deserialize as _, Deserializer, Serializer};
-
-        use crate::model::message::Conversation;
-
-        pub(crate) fn serialize<S: Serializer>(of: &Conversation, serializer: S) -> Result<S::Ok, S::Error> {
-            match of {
-                Conversation::With(alias) => serializer.collect_str(alias),
-                Conversation::Room(room) => serializer.collect_str(room),
-            }
-        }
-
-        pub(crate) fn deserialize<'de, D: Deserializer<'de>>(
-            deserializer: D,
-        ) -> Result<Conversation, D::Error> {
-            String::deserialize(deserializer)?.parse::<Conversation>().map_err(D::Error::custom)
-        }
-    }
 }

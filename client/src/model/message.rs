@@ -382,3 +382,26 @@ pub struct Page {
     /// Only starred messages.
     pub starred: bool,
 }
+
+pub(crate) mod serde_names {
+    /// Serialization of a conversation as the alias of a person, or the id of a room.
+    pub(crate) mod conversation {
+        use serde::de::Error as _;
+        use serde::{Deserialize as _, Deserializer, Serializer};
+
+        use crate::model::message::Conversation;
+
+        pub(crate) fn serialize<S: Serializer>(of: &Conversation, serializer: S) -> Result<S::Ok, S::Error> {
+            match of {
+                Conversation::With(alias) => serializer.collect_str(alias),
+                Conversation::Room(room) => serializer.collect_str(room),
+            }
+        }
+
+        pub(crate) fn deserialize<'de, D: Deserializer<'de>>(
+            deserializer: D,
+        ) -> Result<Conversation, D::Error> {
+            String::deserialize(deserializer)?.parse::<Conversation>().map_err(D::Error::custom)
+        }
+    }
+}

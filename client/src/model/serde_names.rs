@@ -48,22 +48,3 @@ pub(crate) mod optional_role {
         Option::<String>::deserialize(deserializer)?.map(|name| role_of(&name)).transpose()
     }
 }
-
-/// Serializes a conversation as the key of its chat.
-pub(crate) mod chat_key {
-    use serde::de::Error as _;
-    use serde::{Deserialize as _, Deserializer, Serializer};
-
-    use crate::model::message::Conversation;
-
-    pub(crate) fn serialize<S: Serializer>(chat: &Conversation, serializer: S) -> Result<S::Ok, S::Error> {
-        match chat {
-            Conversation::With(alias) => serializer.collect_str(alias),
-            Conversation::Room(room) => serializer.collect_str(room),
-        }
-    }
-
-    pub(crate) fn deserialize<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Conversation, D::Error> {
-        String::deserialize(deserializer)?.parse().map_err(D::Error::custom)
-    }
-}
