@@ -135,7 +135,8 @@ mod tests {
         let (_, policy) = HEADERS.iter().find(|(name, _)| *name == "permissions-policy").unwrap();
         let devices: Vec<&str> = policy.split(", ").filter_map(|rule| rule.strip_suffix("=(self)")).collect();
         assert!(!devices.is_empty());
-        for device in devices {
+        // The system asks for the screen with a text of its own.
+        for device in devices.into_iter().filter(|device| *device != "display-capture") {
             assert!(bundle.contains(&format!("<key>ns{device}usagedescription</key>")), "{device}");
         }
     }

@@ -33,7 +33,7 @@ const TOPICS: &[Topic] = &[
     },
     Topic {
         title: "Chats and groups",
-        commands: &["chats", "rooms", "room", "list"],
+        commands: &["chats", "rooms", "room", "list", "call"],
         family: Some(ConversationCommand::has_subcommand),
     },
     Topic { title: "People", commands: &["contact"], family: Some(PersonCommand::has_subcommand) },

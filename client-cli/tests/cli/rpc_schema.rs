@@ -79,6 +79,7 @@ async fn every_method_returns_what_its_schema_declares() -> Result<()> {
     dave.until("requests", json!({}), "/requests/0").await?;
     dave.call("reject", json!({ "all": true })).await?;
     Box::pin(directory(&mut dave)).await?;
+    Box::pin(calls(&mut alice, &mut bob)).await?;
     bob.each(&["contact_remove", "block"], json!({ "alias": ALICE })).await?;
     Box::pin(wake_ups(&mut alice)).await?;
     Box::pin(imports(&mut alice, &network)).await?;
@@ -286,6 +287,23 @@ async fn imports(alice: &mut Checked, network: &Network) -> Result<()> {
     let done = alice.call("import", json!({ "file": file, "dates": "day-first", "me": "nobody" })).await?;
     alice.each(&["import_cancel", "imports_list", "chats"], json!({})).await?;
     alice.call("imports_remove", json!({ "import": done["import"] })).await.map(drop)
+}
+
+async fn calls(alice: &mut Checked, bob: &mut Checked) -> Result<()> {
+    ensure!(alice.call("call_servers", json!({})).await?["ice_servers"][0]["urls"][0].is_string());
+    let session = alice.call("call_start", json!({ "with": BOB, "video": true })).await?["session"].take();
+    let id = bob.until("call_list", json!({}), "/calls/0/id").await?;
+    bob.call("call_join", json!({ "id": id, "private": true })).await?;
+    let link = alice.until("call_list", json!({}), "/own/peers/0/link/number").await?;
+    alice.call("call_keep", json!({ "session": session })).await?;
+    alice.call("call_describe", json!({ "session": session, "link": link, "description": "v=0" })).await?;
+    alice
+        .call("call_candidates", json!({ "session": session, "link": link, "candidates": ["candidate:1"] }))
+        .await?;
+    ensure!(bob.until("call_list", json!({}), "/own/peers/0/link/candidates/0").await? == "candidate:1");
+    bob.call("call_decline", json!({ "id": id })).await?;
+    alice.call("call_reconnect", json!({ "session": session, "link": link, "has_connected": true })).await?;
+    alice.call("call_leave", json!({ "session": session })).await.map(drop)
 }
 
 async fn wake_ups(alice: &mut Checked) -> Result<()> {
