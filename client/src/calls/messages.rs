@@ -52,7 +52,7 @@ pub(crate) enum Output {
 pub(crate) struct Entry {
     /// A random id.
     pub(crate) session: CallSession,
-    /// Whether only the own relay is used.
+    /// Whether only the user's relay is used.
     pub(crate) is_private: bool,
 }
 

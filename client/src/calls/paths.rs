@@ -15,7 +15,7 @@ const REFRESH_MS: u64 = 60_000;
 /// Endings of names that exist only in a local network.
 const LOCAL_SUFFIXES: [&str; 5] = [".localhost", ".local", ".internal", ".lan", ".home.arpa"];
 
-/// What has to be fetched from the own relay.
+/// What has to be fetched from the user's relay.
 #[derive(Debug, Default, PartialEq, Eq)]
 pub(crate) struct Wanted {
     pub(crate) ticket: bool,
@@ -23,7 +23,7 @@ pub(crate) struct Wanted {
     pub(crate) relays: BTreeSet<Domain>,
 }
 
-/// The own ticket, and the TURN URLs of the relays in a call.
+/// This device's ticket, and the TURN URLs of the relays in a call.
 #[derive(Default)]
 pub(crate) struct Paths {
     ticket: Option<TurnTicket>,
@@ -87,7 +87,7 @@ pub(crate) fn ice_server(urls: &[String], ticket: Option<&TurnTicket>) -> Option
 
 /// Returns the URLs of a manifest that a browser can use. One that it cannot parse would make it refuse the whole connection.
 ///
-/// A foreign relay must not direct this device into its local network, unless `own_host`, the host of the own relay, is local too.
+/// A foreign relay must not direct this device into its local network, unless `own_host`, the host of the user's relay, is local too.
 pub(crate) fn usable_urls<'a>(
     urls: impl Iterator<Item = &'a str>,
     is_own: bool,

@@ -30,7 +30,7 @@ use crate::vault::rooms::members;
 pub struct CallOptions {
     /// Whether a new call is announced as a video call.
     pub video: bool,
-    /// Whether the media go only through the own relay, so that neither the peers nor their relays learn this device's address.
+    /// Whether the media go only through the user's relay, so that the peers and their relays do not learn this device's address.
     pub is_private: bool,
 }
 
@@ -210,7 +210,8 @@ impl<'a> Calls<'a> {
         self.0.0.calls.change(|machine, now| machine.reconnect(session, link, has_connected, now));
     }
 
-    /// Returns the own relay's TURN server with a new ticket, for a test call. Returns `None` if the relay has none, or does not answer.
+    /// Returns the TURN server of the user's relay with a new ticket, for a test call. Returns `None` if the relay has none, or does
+    /// not answer.
     pub fn own_server(self) -> BoxFuture<'a, Option<IceServer>> {
         Box::pin(sync::own_turn_server(&self.0.0))
     }

@@ -134,7 +134,7 @@ fn step(context: &Context, vault: &mut Reader<'_>) -> Result<Vec<(ConversationId
             signal => signals.push((chat, signal)),
         }
     }
-    // The state depends on what the own signals change in the vault: a declined call does not ring.
+    // The state depends on what this device's signals change in the vault: a declined call does not ring.
     if signals.is_empty() {
         publish(calls, state(context, vault, machine)?);
     }

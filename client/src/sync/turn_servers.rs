@@ -40,7 +40,7 @@ pub(super) async fn provide(context: &Context, stepped: &Notify) {
     }
 }
 
-/// Returns the own relay's TURN server with a new ticket, if it has one.
+/// Returns the TURN server of the user's relay with a new ticket, if it has one.
 pub(crate) async fn own_server(context: &Context) -> Option<IceServer> {
     let (ticket, urls) = join(ticket(context), urls(context, &context.owner.alias.domain)).await;
     ice_server(&urls, ticket.as_ref())

@@ -58,7 +58,7 @@ fn add(
     Ok(())
 }
 
-/// Takes back the start of an own call if it was never sent. Without the leave, it would ring whenever it arrived.
+/// Withdraws this device's call if its start was never sent. Without the leave, it would ring whenever it arrived.
 pub(super) fn withdraw(
     tx: &mut ClientTx<'_>,
     chat: &ConversationId,

@@ -38,7 +38,7 @@ pub(crate) fn line(
                 .ok_or_else(|| VaultError::Content("the record of a call".to_owned()))?,
         })
     };
-    // An own message to a person has no room until it is encrypted.
+    // An outgoing message to a person has no room until it is encrypted.
     db.optional(
         "SELECT local, account, received, details -> '$.call' AS call FROM messages INDEXED BY messages_calls
          WHERE details ->> '$.call.id' = ? AND kind = 'text' AND account IS NOT NULL AND (room IS NULL OR coalesce(peer, room) = ?)

@@ -54,7 +54,7 @@ pub(super) fn fill(db: &Connection, messages: &mut [Message]) -> Result<(), Vaul
     Ok(())
 }
 
-/// Returns the names of these accounts, which may include the own one.
+/// Returns the names of these accounts, which may include the user's.
 pub(crate) fn of_accounts(
     db: &Connection,
     accounts: &BTreeSet<AccountId>,
