@@ -301,6 +301,12 @@ mod calls {
 
     #[tokio::test(flavor = "multi_thread")]
     #[ignore = "slow: `.ci/run --long calls`"]
+    async fn one_device_talks_to_seven_and_a_ninth_is_refused() -> Result<()> {
+        run_with("call-full.mjs", &["a.localhost", "b.localhost", "c.localhost"]).await
+    }
+
+    #[tokio::test(flavor = "multi_thread")]
+    #[ignore = "slow: `.ci/run --long calls`"]
     async fn each_fault_is_explained_or_overcome() -> Result<()> {
         run("call-faults.mjs").await
     }
