@@ -84,8 +84,42 @@ async function devices(alice, bob) {
     await screenOf(bob).getByRole('img', {name: 'Microphone off'}).waitFor();
     await refuse(alice.page, 'microphone');
     await alice.page.evaluate(() => navigator.mediaDevices.dispatchEvent(new Event('devicechange')));
+    await hears(bob.page, []);
+    await press(alice, 'Unmute microphone');
     await hearEachOther(alice, bob);
     await hangUp(alice, bob);
+  });
+
+  await step('a minimised call warns of a paused microphone, and keeps the focus', async () => {
+    await connect(alice, bob, 'Video call');
+    await press(bob, 'Turn camera off');
+    await alice.dismiss();
+    const bar = alice.page.locator('.call-bar');
+    await bar.getByRole('button', {name: 'Turn camera off'}).press('Enter');
+    await bar.locator('.call-return:focus').waitFor();
+    const pause = () => {
+      const {track} = window.probe.tracks.findLast(({source}) => source === 'microphone');
+      Object.defineProperty(track, 'muted', {value: true}).dispatchEvent(new Event('mute'));
+    };
+    await Promise.all([alice.page.evaluate(pause), isTold(alice, 'has paused the microphone')]);
+    await bar.getByText('has paused the microphone').waitFor();
+    await review(alice.page, 'minimised call with a warning');
+    await hangUp(bob, alice);
+  });
+
+  await step('a session that the program never shows ends', async () => {
+    // The page gets the answer that names its session, but none of the snapshots.
+    const hide = async (isHidden) => {
+      const {calls} = (await import('/bundle.js')).load('/state/calls.js');
+      const own = isHidden ? {get: () => null, set: () => undefined} : {value: null, writable: true};
+      Object.defineProperty(calls, 'own', own);
+    };
+    await alice.page.evaluate(hide, true);
+    await dial(alice);
+    await ringOf(bob).waitFor();
+    await isTold(alice, 'The call failed');
+    await areOut(alice, bob);
+    await alice.page.evaluate(hide, false);
   });
 
   await step('a chosen microphone is used at once', async () => {

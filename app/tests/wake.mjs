@@ -208,6 +208,16 @@ async function noNews({alice, bob, own}) {
   );
 }
 
+async function restsWhenHidden(person) {
+  await person.page.evaluate(async () =>
+    (await import('./bundle.js')).load('/web/wake.js').restWhileHidden((is) => (window.rests = is)),
+  );
+  await person.setHidden(true);
+  const answer = await person.page.evaluate(() => window.rests);
+  await person.setHidden(false);
+  return answer;
+}
+
 /** Starts a call without media from the terminal client. Resolves with a function that hangs up. */
 async function dial(name, alias) {
   const stdio = ['pipe', 'pipe', 'inherit'];
@@ -284,6 +294,18 @@ async function calls({alice, own}) {
   await alice.page.getByRole('button', {name: 'Decline'}).tap();
   await hangUp();
   await shows();
+
+  // The app does not rest while it rings, and withdraws its own notification when it is closed.
+  await alice.page.evaluate(() => {
+    document.hasFocus = () => false;
+    dispatchEvent(new Event('blur'));
+  });
+  await from('dan', alice.alias)();
+  await until(async () => /Incoming/.test((await own.shown()).join()));
+  assert.equal(await restsWhenHidden(alice), false);
+  await alice.closeApp();
+  await shows();
+  await hangUp();
 }
 
 async function kills({alice, bob, own}) {
@@ -362,21 +384,12 @@ async function accounts({alice, bob, own}) {
   await tapFor(own, alice.alias);
   await tapFor(other, ally.alias);
 
-  const rests = async () => {
-    await page.evaluate(async () =>
-      (await import('./bundle.js')).load('/web/wake.js').restWhileHidden((is) => (window.rests = is)),
-    );
-    await alice.setHidden(true);
-    const answer = await page.evaluate(() => window.rests);
-    await alice.setHidden(false);
-    return answer;
-  };
-  assert.equal(await rests(), true);
+  assert.equal(await restsWhenHidden(alice), true);
   // As after an update from version 0.3.0, only the relay of the shown account has been asked.
   await page.evaluate((key) => localStorage.removeItem(key), site.ownName('wake-complete'));
   await alice.openApp();
   await page.waitForFunction((key) => localStorage.getItem(key), site.ownName('wake-complete'));
-  assert.equal(await rests(), false);
+  assert.equal(await restsWhenHidden(alice), false);
 
   const alias = 'ally@a.localhost';
   await call(page, 'setup.move', {alias, relay: alice.relay, words: ally.words.join(' ')});

@@ -35,6 +35,8 @@ impl State {
             }
             Line::Message(message) => self.receive(&message, now),
             Line::Marked(marked) => self.receive_mark(&marked, now),
+            // The new owner of the vault knows nothing of the calls of the last one.
+            Line::Listening { .. } => self.calls = CallsState::default(),
             Line::Calls(calls) => self.receive_calls(calls, now),
             Line::CallUpdated(message) => {
                 message.chat.iter().for_each(|with| self.reload_chat(with.clone()));

@@ -64,12 +64,12 @@ class Connection {
 globalThis.RTCPeerConnection = Connection;
 globalThis.RTCRtpReceiver = {getCapabilities: () => ({codecs: []})};
 
-function stage(context) {
+function stage(context, onChange = () => undefined) {
   context.mock.timers.enable({apis: ['setTimeout', 'Date']});
   const connections = (Connection.all = []);
   const sent = [];
   const record = (name) => [name, (...values) => sent.push([name, ...values])];
-  const mesh = new Mesh(Object.fromEntries(['describe', 'addCandidates', 'reconnect'].map(record)), () => undefined);
+  const mesh = new Mesh(Object.fromEntries(['describe', 'addCandidates', 'reconnect'].map(record)), onChange);
   const pass = async (time = 0) => {
     await new Promise(setImmediate);
     context.mock.timers.tick(time);
@@ -217,4 +217,13 @@ test('a peer is told each new status, with who is connected', async (context) =>
   );
   for (const data of ['{"muted": true}', 'null', '{']) channel.onmessage({data});
   assert.equal(mesh.statuses.get('bob').muted, true);
+});
+
+test('a flood of statuses changes the screen once', async (context) => {
+  const onChange = context.mock.fn();
+  const {mesh, connections, pass} = stage(context, onChange);
+  mesh.follow([peer('bob', 1)]);
+  for (let count = 0; count <= 1000; count += 1) connections[0].channel.onmessage({data: `{"epoch": ${count}}`});
+  await pass(50);
+  assert.deepEqual([onChange.mock.callCount(), mesh.links.get('bob').status.epoch], [1, 1000]);
 });

@@ -55,6 +55,30 @@ test('a chosen microphone that is gone gives way to the default, which stays mut
   assert.equal(track.enabled, false);
 });
 
+test('a microphone that cannot be opened is muted, and stays so when it is back', async () => {
+  const requests = fakeDevices();
+  const capture = new Capture({microphone: '', camera: ''});
+  const failing = capture.open('microphone');
+  requests[0].refuse('NotFoundError');
+  await assert.rejects(failing);
+  assert.deepEqual([capture.isMuted, [...capture.wanted]], [true, []]);
+  const opening = capture.open('microphone');
+  const track = requests[1].grant();
+  await opening;
+  assert.equal(track.enabled, false);
+});
+
+test('a camera counts as on while it opens, and can be turned off meanwhile', async () => {
+  const requests = fakeDevices();
+  const capture = new Capture({microphone: '', camera: ''});
+  const opening = capture.open('camera');
+  assert.deepEqual([...capture.wanted], ['camera']);
+  capture.stop('camera');
+  const track = requests[0].grant();
+  await opening;
+  assert.deepEqual([track.isLive, [...capture.wanted]], [false, []]);
+});
+
 test('a refused camera is explained, and a cancelled choice of a screen is not', async () => {
   const requests = fakeDevices();
   const capture = new Capture({microphone: '', camera: ''});
@@ -72,6 +96,7 @@ test('a description hides who speaks, whatever the peer has asked for', () => {
   assert.deepEqual(lines, [audio[0], audio[2], parameters, ...rest, '']);
   for (const wrong of [[], rest, [...audio, ...rest, 'm=audio 9'], [...rest, ...audio]])
     assert.throws(() => checkedDescription(wrong.join('\r\n')), /other media sections/);
+  assert.throws(() => checkedDescription(`${[...audio, ...rest].join('\n')}\rm=video 9`), /other media sections/);
 });
 
 test('a description of Firefox loses the feedback for codecs that it does not offer', () => {

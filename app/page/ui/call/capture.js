@@ -15,7 +15,14 @@ const MISSING = ['NotFoundError', 'OverconstrainedError'];
 export class Capture {
   /** @type {Tracks} */
   tracks = {microphone: null, camera: null, screen: null};
+  /**
+   * The sources that are on, or about to be. Opening one can take seconds, in which the user may change their mind.
+   * @type {Set<Source>}
+   */
+  wanted = new Set();
+  /** Also set when the microphone cannot be opened, so that it never comes back without the user's knowledge. */
   isMuted = false;
+
   /** Which camera of a phone is used, unless one is chosen. */
   facing = 'user';
   changed = new Signal();
@@ -40,7 +47,9 @@ export class Capture {
   async open(source) {
     if (this.#isClosed) return;
     // A phone cannot open two cameras at once.
-    this.stop(source);
+    this.#release(source);
+    this.wanted.add(source);
+    this.changed.emit();
     const request = this.#requests[source];
     const isWanted = () => request === this.#requests[source];
     try {
@@ -48,16 +57,19 @@ export class Capture {
       if (isWanted()) this.#use(source, track);
       else track.stop();
     } catch (cause) {
-      const text = isWanted() && failureText(source, cause);
+      if (!isWanted()) return;
+      this.isMuted ||= source === 'microphone';
+      this.stop(source);
+      const text = failureText(source, cause);
+
       if (text) throw new Error(text, {cause});
     }
   }
 
   /** @param {Source} source */
   stop(source) {
-    this.#requests[source] += 1;
-    this.tracks[source]?.stop();
-    this.tracks[source] = null;
+    this.#release(source);
+    this.wanted.delete(source);
     this.changed.emit();
   }
 
@@ -71,6 +83,13 @@ export class Capture {
   close() {
     this.#isClosed = true;
     for (const source of /** @type {Source[]} */ (Object.keys(this.tracks))) this.stop(source);
+  }
+
+  /** @param {Source} source */
+  #release(source) {
+    this.#requests[source] += 1;
+    this.tracks[source]?.stop();
+    this.tracks[source] = null;
   }
 
   /**

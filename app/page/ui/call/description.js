@@ -8,7 +8,9 @@ const SECTIONS = 'audio video video application';
  * @param {string} description
  */
 export function checkedDescription(description) {
-  const [head, ...sections] = `\n${description}`.split(/\n(?=m=)/).map((part) => part.split(/[\r\n]+/).filter(Boolean));
+  // Sections must end where lines do, or a lone carriage return would hide one.
+  const parts = `\n${description}`.split(/[\r\n](?=m=)/);
+  const [head, ...sections] = parts.map((part) => part.split(/[\r\n]/).filter(Boolean));
   const kinds = sections.map(([media]) => media.slice('m='.length).split(' ')[0]);
   if (kinds.join(' ') !== SECTIONS) throw new Error('the description has other media sections than a call');
   const [audio, ...others] = sections.map(withoutStrayFeedback);

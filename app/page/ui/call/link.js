@@ -21,6 +21,8 @@ const GATHERING_TIME = {pair: 20, group: 500};
 const CONNECT_TIMEOUT = 12_000;
 /** Time that a disconnected link gets to recover by itself, milliseconds. */
 const RECOVERY_TIME = 2000;
+/** Delay before a peer's status is shown, milliseconds. A flood of statuses must not keep the page busy. */
+const STATUS_DELAY = 50;
 
 /** @typedef {(typeof SOURCES)[number]} Source */
 /** @typedef {Record<Source, MediaStreamTrack | null>} Tracks */
@@ -73,6 +75,8 @@ export class Link {
   #reception;
   /** @type {ReturnType<typeof setTimeout> | undefined} */
   #deadline;
+  /** @type {ReturnType<typeof setTimeout> | undefined} */
+  #statusTimer;
   #isClosed = false;
   #hasConnected = false;
   #offers;
@@ -141,6 +145,7 @@ export class Link {
     this.#isClosed = true;
     clearTimeout(this.#deadline);
     clearTimeout(this.#gathering);
+    clearTimeout(this.#statusTimer);
     this.#connection?.close();
     this.#connection = this.#channel = undefined;
     this.tracks = {microphone: null, camera: null, screen: null};
@@ -159,10 +164,7 @@ export class Link {
     if (offers) for (const kind of ['audio', 'video', 'video']) connection.addTransceiver(kind);
     const channel = (this.#channel = connection.createDataChannel('status', {negotiated: true, id: 0}));
     channel.onopen = () => this.#sendStatus();
-    channel.onmessage = ({data}) => {
-      this.status = parseStatus(data) ?? this.status;
-      this.#onChange();
-    };
+    channel.onmessage = ({data}) => this.#onStatus(data);
     if (offers) await this.#describe(connection);
   }
 
@@ -219,6 +221,15 @@ export class Link {
     if (this.#channel?.readyState !== 'open' || !text || text === this.#sentStatus) return;
     this.#channel.send(text);
     this.#sentStatus = text;
+  }
+
+  /** @param {unknown} data */
+  #onStatus(data) {
+    this.status = parseStatus(data) ?? this.status;
+    this.#statusTimer ??= setTimeout(() => {
+      this.#statusTimer = undefined;
+      this.#onChange();
+    }, STATUS_DELAY);
   }
 
   /** @param {RTCIceCandidate | null} candidate It is `null` after the last one. */

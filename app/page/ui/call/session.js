@@ -20,6 +20,8 @@ import {Voices} from './voices.js';
 
 /** Time between two signs of life to the program, which leaves the call without them, milliseconds. */
 const KEEP_INTERVAL = 5000;
+/** Maximum time until a snapshot shows a new session, milliseconds. The program may have restarted since its answer. */
+const APPEAR_TIME = 15_000;
 /** Time for which a call rings, milliseconds. In a group, the caller can then go on waiting. */
 const RINGING_TIME = 60_000;
 /** Time between two measurements of the links, milliseconds. */
@@ -101,14 +103,14 @@ export class CallSession {
     const {signal} = listening;
     addEventListener('online', () => this.mesh.retry(), {signal});
     document.addEventListener('visibilitychange', () => document.hidden || this.#voices.resume(), {signal});
-    navigator.mediaDevices.addEventListener('devicechange', () => this.#onDevices(), {signal});
+    navigator.mediaDevices.addEventListener('devicechange', () => this.#voices.useSpeaker(this.#speaker), {signal});
     this.#cleanups = [
       () => listening.abort(),
       keepAwake(),
       callsChanged.subscribe(() => this.#follow()),
       this.capture.changed.subscribe(() => this.#send()),
       this.capture.lost.subscribe((source) => this.#onLost(source)),
-      every(KEEP_INTERVAL, () => this.#id && callQuietly('call_keep', {session: this.#id})),
+      every(KEEP_INTERVAL, () => this.#keep()),
       every(MEASURE_INTERVAL, () => this.#measure()),
       every(LISTEN_INTERVAL, () => this.#listen()),
     ];
@@ -119,23 +121,19 @@ export class CallSession {
     return !this.end && this.own?.state === 'calling' && performance.now() - this.#startedAt < RINGING_TIME;
   }
 
-  /** Whether the peers hear nothing of the user. */
-  get isMuted() {
-    return this.capture.isMuted || (this.own !== null && !this.capture.tracks.microphone);
-  }
-
   /**
    * Opens the devices, and then starts or joins the call. Rejects if that fails, and has ended then.
    * @param {{hasCamera: boolean}} options
    */
   async begin({hasCamera}) {
+    if (hasCamera) this.capture.wanted.add('camera');
     try {
       const {microphone, camera, speaker, isPrivate} = await readCallSettings();
       this.capture.chosen = {microphone, camera};
       this.#useSpeaker(speaker);
       await this.capture.open('microphone');
       // The call is still of use without a picture.
-      if (hasCamera) await attempt(() => this.capture.open('camera'));
+      if (this.capture.wanted.has('camera')) await attempt(() => this.capture.open('camera'));
       if (this.end) return;
       const {chat, id} = this.target;
       const {session} = await (id
@@ -152,19 +150,22 @@ export class CallSession {
     }
   }
 
-  leave() {
+  /** @param {End} [end] */
+  leave(end = 'left') {
     if (this.#id && !this.end) callQuietly('call_leave', {session: this.#id});
-    this.#close('left');
+    this.#close(end);
   }
 
   async toggleMicrophone() {
-    this.capture.mute(!this.isMuted);
-    if (this.own && !this.capture.tracks.microphone) await attempt(() => this.capture.open('microphone'));
+    const {capture} = this;
+    capture.mute(!capture.isMuted);
+    if (this.#id && !capture.isMuted && !capture.wanted.has('microphone'))
+      await attempt(() => capture.open('microphone'));
   }
 
   /** @param {'camera' | 'screen'} source */
   async toggle(source) {
-    if (this.capture.tracks[source]) this.capture.stop(source);
+    if (this.capture.wanted.has(source)) this.capture.stop(source);
     else await attempt(() => this.capture.open(source));
   }
 
@@ -183,13 +184,19 @@ export class CallSession {
   async useDevice(kind, id) {
     if (kind === 'speaker') return this.#useSpeaker(id);
     this.capture.chosen[kind] = id;
-    if (kind === 'microphone' || this.capture.tracks.camera) await this.capture.open(kind);
+    if (kind === 'microphone' || this.capture.wanted.has('camera')) await this.capture.open(kind);
   }
 
   /** @param {string} speaker */
   #useSpeaker(speaker) {
     this.#speaker = speaker;
     this.#voices.useSpeaker(speaker);
+  }
+
+  #keep() {
+    if (!this.#id) return;
+    if (!this.own && performance.now() - this.#startedAt >= APPEAR_TIME) this.leave('failed');
+    else callQuietly('call_keep', {session: this.#id});
   }
 
   #follow() {
@@ -212,7 +219,7 @@ export class CallSession {
   #send() {
     const {tracks} = this.capture;
     const status = {
-      muted: this.isMuted,
+      muted: this.capture.isMuted,
       paused: Boolean(tracks.microphone?.muted),
       camera: Boolean(tracks.camera && !tracks.camera.muted),
       screen: Boolean(tracks.screen),
@@ -243,11 +250,6 @@ export class CallSession {
     await this.capture.open(source).catch(() => undefined);
     const name = this.capture.tracks.microphone?.label;
     if (!this.end) toast(name === undefined ? t('call.microphone.lost') : t('call.microphone.changed', {name}));
-  }
-
-  #onDevices() {
-    this.#voices.useSpeaker(this.#speaker);
-    if (this.own && !this.capture.tracks.microphone) this.capture.open('microphone').catch(() => undefined);
   }
 
   async #measure() {

@@ -194,7 +194,7 @@ export default {
   'call.microphone.changed': 'Das Mikrofon wurde getrennt. Jetzt wird {name} verwendet.',
   'call.microphone.forbidden':
     'Posthouse hat keinen Zugriff auf das Mikrofon. Erlauben Sie ihn in den Browser\u00adeinstellungen für diese Website.',
-  'call.microphone.lost': 'Das Mikrofon wurde getrennt. Niemand hört Sie, bis Sie eines anschließen.',
+  'call.microphone.lost': 'Das Mikrofon wurde getrennt. Niemand hört Sie, bis Sie eines anschließen und einschalten.',
   'call.microphone.none': 'Es wurde kein Mikrofon gefunden. Schließen Sie eines an, und versuchen Sie es noch einmal.',
   'call.microphone.paused': 'Ihr System hat das Mikrofon angehalten. Niemand hört Sie.',
   'call.minimise': 'Anruf verkleinern',

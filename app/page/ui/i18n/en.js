@@ -188,7 +188,7 @@ export default {
   'call.microphone.changed': 'The microphone was disconnected. Now using {name}.',
   'call.microphone.forbidden':
     "Posthouse does not have permission to use the microphone. Allow it in your browser's settings for this site.",
-  'call.microphone.lost': 'The microphone was disconnected. No one can hear you until you connect one.',
+  'call.microphone.lost': 'The microphone was disconnected. No one can hear you until you connect one and unmute it.',
   'call.microphone.none': 'No microphone was found. Connect one, and try again.',
   'call.microphone.paused': 'Your system has paused the microphone. No one can hear you.',
   'call.minimise': 'Minimise call',

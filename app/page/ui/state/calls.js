@@ -42,6 +42,8 @@ export function followCalls() {
   });
   on('vault-closed', () => take({calls: [], own: null, names: {}}));
   on('notice', ({code}) => code === 'events-missed' && load());
+  // Another program has taken over the vault, and knows nothing of the calls of the last one.
+  on('listening', load);
   restarted.subscribe(load);
   void load();
 }

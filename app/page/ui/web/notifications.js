@@ -28,6 +28,11 @@ export const isCaughtUp = () => caughtUp;
  * @type {Map<string, number>}
  */
 const replaced = new Map();
+/**
+ * The notifications that this page has shown for calls that ring, by tag.
+ * @type {Map<string, Notification>}
+ */
+const ringing = new Map();
 /** Chromium forgets a notification that is listed while it is being shown, so changes run one after the other. */
 let lastChange = Promise.resolve();
 
@@ -38,6 +43,9 @@ function inTurn(change) {
 
 /** Shows the notifications and the badge of all accounts. */
 export function showNotifications() {
+  // Only this page would withdraw them, and it has no time to look them up when it goes away.
+  addEventListener('pagehide', () => ringing.forEach((notification) => notification.close()));
+
   notified.subscribe((notice) => {
     if (notice.kind === 'ring-ended') closeWhere(({chat, rings}) => rings && chat === notice.chat, notice.profile);
     else if (!isQuiet(quietHours(), new Date())) inTurn(() => show(notice));
@@ -62,6 +70,9 @@ async function show({profile, kind, chat, title, text}) {
   const icon = siteUrl('icon-180.png');
   const options = {body: text, icon, tag, silent, renotify: !silent, requireInteraction: rings};
   await registration.showNotification(title, {...options, data: {profile, chat, rings}});
+
+  ringing.delete(tag);
+  if (rings) for (const shown of await registration.getNotifications({tag})) ringing.set(tag, shown);
 }
 
 function showBadge() {

@@ -13,7 +13,7 @@ import {isTouch} from '../lib/touch.js';
 import {settings, settingsChanged} from '../screens/settings/apply.js';
 import {isOnline} from '../state/account.js';
 import {accounts} from '../state/accounts.js';
-import {inCallChanged, isInCall} from '../state/calls.js';
+import {calls, callsChanged, inCallChanged, isInCall, isIncoming} from '../state/calls.js';
 import {button} from '../widgets/controls.js';
 import {toast} from '../widgets/toast.js';
 import {banner} from './banner.js';
@@ -60,10 +60,11 @@ export async function wakeRegistration(profile) {
  */
 export function restWhileHidden(rest) {
   const isComplete = () => accounts.every(({profile}) => completeScopes().includes(scopeOf(profile)));
-  const update = () => rest(document.hidden && isTouch() && !isInCall() && state() === 'on' && isComplete());
+  // No push message follows for a call that has begun to ring.
+  const isBusy = () => isInCall() || calls.calls.some(isIncoming);
+  const update = () => rest(document.hidden && isTouch() && !isBusy() && state() === 'on' && isComplete());
   document.addEventListener('visibilitychange', update);
-  changed.subscribe(update);
-  inCallChanged.subscribe(update);
+  for (const signal of [changed, inCallChanged, callsChanged]) signal.subscribe(update);
 }
 
 export const forgetWakeAnswer = () => ownStorage.removeItem(ANSWER);

@@ -45,6 +45,14 @@ fn a_call_is_announced_once_and_is_not_shown_as_missed_while_it_is_on() {
 }
 
 #[test]
+fn the_ringing_ends_when_another_program_takes_over_the_vault() {
+    let mut state = opened((100, 24), vec![line()]);
+    state.on_line(calls(&["ringing"]), NOW);
+    state.on_line(Line::Listening { owner: true }, NOW);
+    assert!(!screen(&state, MONO).contains("is calling"));
+}
+
+#[test]
 fn a_call_that_does_not_ring_is_announced_like_a_message() {
     let mut state = opened((100, 24), Vec::new());
     state.on_line(calls(&["running"]), NOW);

@@ -9,7 +9,7 @@ import {nameText} from '../../state/names.js';
 import {plainButton} from '../../widgets/controls.js';
 import {icon} from '../../widgets/icons.js';
 import {cameraToggle, leaveButton, microphoneToggle, screenToggle} from './buttons.js';
-import {othersIn, progressText} from './people.js';
+import {othersIn, progressText, warningsOf} from './people.js';
 
 export class CallBar {
   /** A screen reader would repeat the name of the button each second. */
@@ -18,6 +18,7 @@ export class CallBar {
   /** The device whose camera is shown: the last that has spoken. */
   #shown = '';
   #session;
+  #back;
   #microphone;
   #camera;
   #screen;
@@ -39,15 +40,16 @@ export class CallBar {
       this.#picture.element,
       h('span.names', {}, h('strong', {}, name), this.#progress),
     ];
-    const back = plainButton('call-return', expand, {title: t('call.return')}, content);
+    this.#back = plainButton('call-return', expand, {title: t('call.return')}, content);
     this.element = h('section.call-bar', {'aria-label': t('call.with', {who: name})}, [
-      back,
+      this.#back,
+
       [this.#screen, this.#camera, this.#microphone].map(({element}) => element),
       leaveButton(session),
     ]);
     document.body.prepend(this.element);
     // The element from which the screen was opened may be gone.
-    if (focused() === document.body) back.focus();
+    if (focused() === document.body) this.#back.focus();
     this.render();
   }
 
@@ -58,11 +60,13 @@ export class CallBar {
     const shown = last?.isSpeaking ? last : (seen.find(({isSpeaking}) => isSpeaking) ?? last ?? seen.at(0));
     this.#shown = shown?.device ?? '';
     this.#picture.show(shown?.camera ?? null);
-    this.#progress.textContent = progressText(session);
+    this.#progress.textContent = warningsOf(session).at(0) ?? progressText(session);
     for (const toggle of [this.#microphone, this.#camera, this.#screen]) toggle.render();
+    const before = focused();
     // They remind the user of what the others can still see.
-    this.#camera.element.hidden = !session.capture.tracks.camera;
+    this.#camera.element.hidden = !session.capture.wanted.has('camera');
     this.#screen.element.hidden = !session.capture.tracks.screen;
+    if (before?.hidden && this.element.contains(before)) this.#back.focus();
   }
 
   close() {

@@ -45,7 +45,7 @@ export const microphoneToggle = (session, shortcut) =>
   new Toggle(
     () => session.toggleMicrophone(),
     () =>
-      session.isMuted
+      session.capture.isMuted
         ? {icon: 'microphone-off', label: t('call.unmute'), isLit: true}
         : {icon: 'microphone', label: t('call.mute'), isLit: false},
     shortcut,
@@ -59,7 +59,7 @@ export const cameraToggle = (session, shortcut) =>
   new Toggle(
     () => session.toggle('camera'),
     () =>
-      session.capture.tracks.camera
+      session.capture.wanted.has('camera')
         ? {icon: 'video', label: t('call.camera.off'), isLit: true}
         : {icon: 'video-off', label: t('call.camera.on'), isLit: false},
     shortcut,

@@ -33,10 +33,10 @@ export const nameOfAccount = (account) =>
  * @param {CallSession} session
  * @returns {Participant}
  */
-export function selfIn({capture, isMuted}) {
+export function selfIn({capture}) {
   const {camera} = capture.tracks;
   const name = plainName(t('you'));
-  return {device: '', key: me.alias, name, camera, screen: null, isMuted, isSpeaking: false, note: ''};
+  return {device: '', key: me.alias, name, camera, screen: null, isMuted: capture.isMuted, isSpeaking: false, note: ''};
 }
 
 /**

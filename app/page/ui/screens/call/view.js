@@ -8,7 +8,7 @@ import {announce} from '../../lib/dom.js';
 import {nameText} from '../../state/names.js';
 import {toast} from '../../widgets/toast.js';
 import {CallBar} from './bar.js';
-import {othersIn, problemsOf, waitingText} from './people.js';
+import {othersIn, problemsOf, waitingText, warningsOf} from './people.js';
 import {CallScreen} from './screen.js';
 
 /** Time between two updates of the duration, milliseconds. */
@@ -23,6 +23,9 @@ export class CallView {
    */
   #announced = new Map();
   #announcedWait = '';
+  /** @type {string[]} */
+  #warnings = [];
+
   #clock = setInterval(() => this.#shown?.render(), CLOCK_INTERVAL);
   #unsubscribe;
 
@@ -43,6 +46,7 @@ export class CallView {
 
   #render() {
     this.#shown?.render();
+    this.#warn();
     const before = this.#announced;
     const now = new Map(othersIn(this.session).map(({device, name}) => [device, nameText(name)]));
     const wait = waitingText(this.session);
@@ -56,6 +60,14 @@ export class CallView {
     if (!news) return;
     if (this.#shown instanceof CallScreen) this.#shown.announce(news);
     else announce(news);
+  }
+
+  /** The bar has room only for the beginning of one warning, and hides that from screen readers. */
+  #warn() {
+    const warnings = warningsOf(this.session);
+    const added = warnings.filter((text) => !this.#warnings.includes(text));
+    this.#warnings = warnings;
+    if (added.length > 0 && this.#shown instanceof CallBar) toast(added.join(' '));
   }
 
   #close() {
