@@ -59,7 +59,7 @@ pub(crate) enum Expiry {
 pub(crate) struct Details {
     /// Whether the text was forwarded from another message.
     pub(crate) forwarded: bool,
-    /// What a system message says. It is no event, because own devices of earlier versions could not read that.
+    /// What a system message or an imported call says. It is no event, because own devices of earlier versions could not read that.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(crate) notice: Option<ChatNotice>,
     /// The call that it starts.

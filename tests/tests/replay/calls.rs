@@ -215,6 +215,49 @@ fn only_a_live_call_of_a_welcome_caller_rings() {
     });
 }
 
+#[test]
+fn imported_calls_read_as_before_and_neither_ring_nor_count_as_new() {
+    story(async |world| {
+        world.add_people("alice@a bob@b").await;
+        world.introduce("alice", "bob").await;
+        let (alice, bob) = (world.with("alice").await, world.with("bob").await);
+        let mut video = CallOptions::default();
+        video.video = true;
+        world["bob"].client.calls().start(&alice, video).await.expect("the call is possible");
+        pass(world, 1_000).await;
+        call(world, "alice", &bob).await;
+        pass(world, 5_000).await;
+        hang_up(world, "bob");
+        pass(world, 1_000).await;
+        call(world, "alice", &bob).await;
+        world["bob"].client.calls().decline(None).expect("it rings");
+        pass(world, 1_000).await;
+        call(world, "alice", &bob).await;
+        let mut export = Vec::new();
+        world["bob"].client.export(&mut export).await.expect("the vault is readable");
+        std::fs::write("bob.jsonl", export).expect("the folder is writable");
+        let notices = async |world: &World, name: &str| {
+            let calls = world[name].history(&alice).await.into_iter().filter(|message| message.is_call());
+            calls.map(|message| message.notice).collect::<Vec<_>>()
+        };
+        let before = notices(world, "bob").await;
+        assert!(matches!(before[0], Some(ChatNotice::Call { video: true, seconds: Some(_), .. })));
+
+        // So the new device gets no history from the old one.
+        world.offline("bob").await;
+        world.begin_recovery("phone", "bob", OldDevices::Keep).await;
+        let imported = world["phone"].client.import("bob.jsonl".as_ref(), false).await;
+        assert!(imported.expect("a valid export").added >= 3);
+        assert_eq!(notices(world, "phone").await, before);
+        assert_eq!(
+            outcomes(world, "phone", &alice).await,
+            [(CallOutcome::Answered, false), (CallOutcome::Declined, false), (CallOutcome::Missed, false)]
+        );
+        pass(world, 20_000).await;
+        assert!(session(world, "alice").is_some() && ringing(world).is_empty());
+    });
+}
+
 /// Closes the phone, and lets its relay wake it for each message. Returns a function that takes the TTLs of the wake-ups so far.
 async fn close_phone(world: &mut World) -> impl FnMut() -> Vec<String> + use<> {
     let listener = TcpListener::bind("127.0.2.1:8000").await.expect("the address is free");

@@ -73,6 +73,8 @@ pub(crate) fn insert(
     let (text, files) = text_and_files(message);
     let details = Details {
         forwarded: message.forwarded,
+        // As a notice, the outcome is final: no signal or beacon finds this line, so it never rings.
+        notice: message.notice.clone().filter(|_| message.is_call()),
         files,
         poll: message.is_poll,
         preview: message.preview.clone(),
