@@ -96,7 +96,7 @@ impl Machine {
             Some(mut old) => old.end(CallEnd::Left, now, &mut self.outbox),
             None => {}
         }
-        self.paths.outdate();
+        self.paths.begin();
         self.own = Some(session);
     }
 

@@ -10,7 +10,8 @@ use url::Host;
 
 use crate::model::call::IceServer;
 
-/// Age at which the ticket and the URLs are fetched again during a call, milliseconds. An offer needs a ticket that is still valid.
+/// Age at which the ticket and the URLs are fetched again during a call, milliseconds. An offer needs a ticket that is still valid, and
+/// the relay ends the allocations of a device that has none.
 const REFRESH_MS: u64 = 60_000;
 /// Endings of names that exist only in a local network.
 const LOCAL_SUFFIXES: [&str; 5] = [".localhost", ".local", ".internal", ".lan", ".home.arpa"];
@@ -19,6 +20,8 @@ const LOCAL_SUFFIXES: [&str; 5] = [".localhost", ".local", ".internal", ".lan", 
 #[derive(Debug, Default, PartialEq, Eq)]
 pub(crate) struct Wanted {
     pub(crate) ticket: bool,
+    /// Whether that ticket is to end the earlier ones, which only the people in earlier calls can still use.
+    pub(crate) replaces: bool,
     /// The relays whose TURN URLs are needed.
     pub(crate) relays: BTreeSet<Domain>,
 }
@@ -29,6 +32,8 @@ pub(crate) struct Paths {
     ticket: Option<TurnTicket>,
     /// When the ticket was last requested, unless a new one is needed.
     fetched: Option<Millis>,
+    /// Whether the present session has had a ticket, which its links may be using.
+    has_had_ticket: bool,
     urls: BTreeMap<Domain, Vec<String>>,
     wanted: Wanted,
 }
@@ -47,6 +52,12 @@ impl Paths {
         self.urls.get(relay).map(Vec::as_slice)
     }
 
+    /// Prepares for a new session.
+    pub(super) fn begin(&mut self) {
+        self.has_had_ticket = false;
+        self.outdate();
+    }
+
     pub(super) fn outdate(&mut self) {
         self.fetched = None;
         self.urls.clear();
@@ -58,7 +69,7 @@ impl Paths {
             self.outdate();
         }
         let relays = relays.filter(|relay| !self.urls.contains_key(relay)).cloned().collect();
-        self.wanted = Wanted { ticket: !self.is_fresh(), relays };
+        self.wanted = Wanted { ticket: !self.is_fresh(), replaces: !self.has_had_ticket, relays };
     }
 
     /// Returns what has to be fetched.
@@ -68,6 +79,7 @@ impl Paths {
 
     /// Stores the answer to a request for a ticket.
     pub(crate) fn set_ticket(&mut self, ticket: Option<TurnTicket>, now: Millis) {
+        self.has_had_ticket |= ticket.is_some();
         (self.ticket, self.fetched, self.wanted.ticket) = (ticket, Some(now), false);
     }
 

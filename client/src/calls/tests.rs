@@ -28,6 +28,8 @@ struct Device {
     is_private: bool,
     /// For each link's description, since when the link has not worked.
     waiting: BTreeMap<String, Millis>,
+    /// For each ticket that it has requested, whether that replaces the earlier ones.
+    tickets: Vec<bool>,
 }
 
 impl Device {
@@ -75,7 +77,7 @@ impl Network {
             let me = Participant { account, device, home, is_trusted: false };
             let mut machine = Machine::new(me.clone());
             machine.set_online(true, Millis(0));
-            Device { me, machine, is_private: false, waiting: BTreeMap::new() }
+            Device { me, machine, is_private: false, waiting: BTreeMap::new(), tickets: Vec::new() }
         };
         let (rng, devices) = (StdRng::seed_from_u64(seed), (0..devices).map(device).collect());
         Self { rng, now: Millis(0), devices, signals: BTreeMap::new(), loss: 0.0, joins: 0 }
@@ -137,10 +139,11 @@ impl Network {
     }
 
     fn run_sync(&mut self, who: usize) {
-        let machine = &mut self.devices[who].machine;
+        let Device { machine, tickets, .. } = &mut self.devices[who];
         machine.advance(self.now);
         let wanted = machine.paths.take_wanted();
         if wanted.ticket {
+            tickets.push(wanted.replaces);
             let name = Text::clipped(&self.rng.random::<u64>().to_string());
             machine.paths.set_ticket(Some(TurnTicket { name, password: Text::clipped("secret") }), self.now);
         }
@@ -276,4 +279,16 @@ fn a_session_ends_if_its_app_is_gone() {
     assert!(network.devices[0].machine.is_in_call());
     network.devices[0].machine.advance(Millis(30_000));
     assert_eq!(network.devices[0].own().unwrap().end, Some(CallEnd::Failed));
+}
+
+#[test]
+fn a_session_ends_earlier_tickets_once_and_gets_a_new_one_every_minute() {
+    let mut network = Network::new(0, 1);
+    for _ in 0..2 {
+        network.call(0);
+        network.pass(150_000);
+        network.devices[0].machine.leave(None, CallEnd::Left, network.now);
+        network.pass(150_000);
+        assert_eq!(std::mem::take(&mut network.devices[0].tickets), [true, false, false]);
+    }
 }

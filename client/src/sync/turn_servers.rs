@@ -28,7 +28,7 @@ pub(super) async fn provide(context: &Context, stepped: &Notify) {
         let wanted = calls.with(|machine, _| machine.paths.take_wanted()).unwrap_or_default();
         let fetch_ticket = async {
             if wanted.ticket {
-                let ticket = ticket(context).await;
+                let ticket = ticket(context, wanted.replaces).await;
                 calls.change(|machine, now| machine.paths.set_ticket(ticket, now));
             }
         };
@@ -42,12 +42,13 @@ pub(super) async fn provide(context: &Context, stepped: &Notify) {
 
 /// Returns the TURN server of the user's relay with a new ticket, if it has one.
 pub(crate) async fn own_server(context: &Context) -> Option<IceServer> {
-    let (ticket, urls) = join(ticket(context), urls(context, &context.owner.alias.domain)).await;
+    let (ticket, urls) = join(ticket(context, false), urls(context, &context.owner.alias.domain)).await;
     ice_server(&urls, ticket.as_ref())
 }
 
-async fn ticket(context: &Context) -> Option<TurnTicket> {
-    let ask = || context.relay.ask(&context.owner, "prepare a call", Method::POST, TICKET_PATH, None::<&()>);
+async fn ticket(context: &Context, replaces: bool) -> Option<TurnTicket> {
+    let path = format!("{TICKET_PATH}?replace={replaces}");
+    let ask = || context.relay.ask(&context.owner, "prepare a call", Method::POST, &path, None::<&()>);
     let TicketResponse { name, password } = match timeout(PATIENCE, Box::pin(ask())).await {
         // The request may have used a connection that has died unnoticed.
         Err(_) | Ok(Err(ClientError::Unreachable { .. })) => {

@@ -42,11 +42,11 @@ impl Calls {
         Self { issuer, rate: Arc::new(SharedRateLimiter::new(TICKETS)), clock }
     }
 
-    /// Creates a ticket for a device.
+    /// Creates a ticket for a device. With `replace`, the relay's own server ends the device's earlier tickets and their allocations.
     ///
     /// # Errors
     /// The relay has no TURN server, or the account has asked too often.
-    pub fn ticket(&self, who: MailboxKey) -> ApiResult<TurnTicket> {
+    pub fn ticket(&self, who: MailboxKey, replace: bool) -> ApiResult<TurnTicket> {
         let none = || ApiError::new(Refusal::NotFound, "this relay has no TURN server for calls");
         let (issuer, now) = (self.issuer.as_ref().ok_or_else(none)?, (self.clock)());
         self.rate
@@ -54,7 +54,12 @@ impl Calls {
             .map_err(|wait| ApiError::rate_limited("requests for call tickets", wait))?;
         metrics::counter!(TURN_TICKETS).increment(1);
         let ticket = match issuer {
-            TicketIssuer::BuiltIn(switch) => switch.issue(who.account, who.device),
+            TicketIssuer::BuiltIn(switch) => {
+                if replace {
+                    switch.revoke(&who.account, Some(&who.device));
+                }
+                switch.issue(who.account, who.device)
+            }
             TicketIssuer::External(secret) => ticket::sign(secret.0.as_bytes(), rand::random(), now),
         };
         ticket.map_err(|error| ApiError::internal("creating a call ticket", &error))

@@ -10,7 +10,7 @@ use posthouse_spec::cbor::Text;
 use posthouse_spec::manifest::Manifest;
 use posthouse_spec::turn::{TICKET_PATH, TurnTicket};
 use reqwest::Method;
-use serde_json::json;
+use serde_json::{Value, json};
 use tokio::net::UdpSocket;
 
 use crate::devices::{another, append, grown};
@@ -61,15 +61,18 @@ impl Caller {
     }
 }
 
+fn ticket_in(body: &Value) -> TurnTicket {
+    let text = |field: &str| Text::new(body[field].as_str().unwrap()).unwrap();
+    TurnTicket { name: text("name"), password: text("password") }
+}
+
 impl TestRelay {
     async fn ask_for_ticket(&self, token: Option<&str>) -> ApiResponse {
         self.ask(self.web.post(format!("{}{TICKET_PATH}", self.url)), token).await
     }
 
     async fn turn_ticket(&self, user: &TestAccount) -> TurnTicket {
-        let body = self.ask_for_ticket(Some(&user.token)).await.ok();
-        let text = |field: &str| Text::new(body[field].as_str().unwrap()).unwrap();
-        TurnTicket { name: text("name"), password: text("password") }
+        ticket_in(&self.ask_for_ticket(Some(&user.token)).await.ok())
     }
 
     async fn own_manifest(&self) -> Manifest {
@@ -103,14 +106,30 @@ async fn packets_pass_only_between_holders_of_one_ticket() {
 #[tokio::test]
 async fn a_ticket_opens_allocations_for_ten_minutes_and_open_ones_go_on() {
     let relay = TestRelay::start().await;
-    let ticket = relay.turn_ticket(&relay.register("anna").await).await;
+    let anna = relay.register("anna").await;
+    let ticket = relay.turn_ticket(&anna).await;
     let wrong = TurnTicket { password: Text::new("guess").unwrap(), ..ticket.clone() };
     assert_eq!(Caller::connect(&relay, &wrong).await.ask(Command::Allocate).await, Event::Refused(401));
     relay.advance_clock(9 * 60_000);
     let (mut open, _) = Caller::join(&relay, &ticket).await;
+    relay.turn_ticket(&anna).await;
     relay.advance_clock(60_000);
     assert_eq!(Caller::connect(&relay, &ticket).await.ask(Command::Allocate).await, Event::Refused(401));
     assert!(open.is_allocated().await);
+    relay.close().await;
+}
+
+#[tokio::test]
+async fn a_ticket_can_replace_the_earlier_ones_of_its_device() {
+    let relay = TestRelay::start().await;
+    let anna = relay.register("anna").await;
+    let old = relay.turn_ticket(&anna).await;
+    let (mut guest, _) = Caller::join(&relay, &old).await;
+    let request = relay.web.post(format!("{}{TICKET_PATH}?replace=true", relay.url));
+    let body = relay.ask(request, Some(&anna.token)).await.ok();
+    assert!(!guest.is_allocated().await);
+    assert_eq!(Caller::connect(&relay, &old).await.ask(Command::Allocate).await, Event::Refused(401));
+    Caller::join(&relay, &ticket_in(&body)).await;
     relay.close().await;
 }
 

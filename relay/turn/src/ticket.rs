@@ -8,7 +8,7 @@ use posthouse_spec::turn::TurnTicket;
 use posthouse_spec::{Malformed, Millis};
 use sha1::Sha1;
 
-/// Time during which a ticket opens allocations, milliseconds. Open allocations outlast it.
+/// Time during which a ticket opens allocations, milliseconds. Open allocations outlast it while its device has a newer one.
 pub const LIFETIME_MS: u64 = 10 * 60 * 1000;
 
 /// Creates a ticket for a server that knows `secret`. The name travels unencrypted, so it says nothing about the account.

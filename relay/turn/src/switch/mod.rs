@@ -128,7 +128,8 @@ impl Switch {
         self.table.remove(route);
     }
 
-    /// Frees expired tickets and allocations. They have no effect even before that, except that they count towards the limits.
+    /// Frees expired tickets and allocations, which have no effect even before that, except that they count towards the limits. Also
+    /// ends the allocations of each device whose last ticket has expired.
     pub fn sweep(&mut self, now: Millis) {
         self.table.sweep(now);
     }

@@ -5,7 +5,7 @@
 use std::collections::VecDeque;
 use std::sync::Arc;
 
-use foldhash::HashMap;
+use foldhash::{HashMap, HashSet};
 use posthouse_federation::rate_limit::{Rate, TokenBucket};
 use posthouse_spec::{AccountId, DeviceId, Millis};
 use rand::RngExt as _;
@@ -188,13 +188,19 @@ impl Table {
         self.total.take(Rate::per_second(total), bytes, now).map_err(|_| "total-bandwidth")
     }
 
-    /// Frees what has expired.
+    /// Frees what has expired, and the allocations of devices that have no ticket left.
+    ///
+    /// A device in a call requests a ticket every minute. Without this rule, whoever it has called could refresh an allocation for ever.
     pub(super) fn sweep(&mut self, now: Millis) {
-        let expired = self.allocations.iter().filter(|(_, allocation)| !allocation.is_live(now));
-        for port in expired.map(|(port, _)| *port).collect::<Vec<_>>() {
+        self.tickets.retain(|_, credential| now < credential.expires);
+        let owner = |credential: &Arc<Credential>| (credential.account, credential.device);
+        let calling: HashSet<_> = self.tickets.values().map(owner).collect();
+        let ended = self.allocations.iter().filter(|(_, allocation)| {
+            !allocation.is_live(now) || !calling.contains(&owner(&allocation.credential))
+        });
+        for port in ended.map(|(port, _)| *port).collect::<Vec<_>>() {
             self.remove_port(port);
         }
-        self.tickets.retain(|_, credential| now < credential.expires);
         self.accounts.retain(|_, usage| {
             usage.tickets.retain(|credential| now < credential.expires);
             !usage.tickets.is_empty() || !usage.ports.is_empty()

@@ -195,6 +195,8 @@ fn a_call_of_seventy_minutes_outlasts_its_ticket_and_its_nonces() {
                 }
             }
         }
+        // As the owner's client does during a call.
+        bed.ticket(1);
         bed.switch.sweep(bed.now);
         let heard = Some(Event::Channel(0x4000, b"sound".into()));
         assert_eq!(bed.deliver(&mut one, Channel(0x4000, b"sound"), &mut two), heard, "minute {minute}");
@@ -202,6 +204,23 @@ fn a_call_of_seventy_minutes_outlasts_its_ticket_and_its_nonces() {
         bed.pass(MINUTE);
     }
     assert_eq!(stale, [60, 60]);
+}
+
+#[test]
+fn refreshed_allocations_end_with_the_last_ticket_of_their_device() {
+    let mut bed = TestBed::new(limits(), 22);
+    let (mut guest, _) = bed.pair(1);
+    for minute in 0..=15 {
+        if minute <= 5 {
+            bed.ticket(1);
+        }
+        // Neither another device of the account nor another account prolongs them.
+        bed.switch.issue(account(1), device(2), bed.now).unwrap();
+        bed.ticket(2);
+        bed.switch.sweep(bed.now);
+        assert_eq!(bed.ask(&mut guest, Refresh(600)) == Done, minute < 15, "minute {minute}");
+        bed.pass(MINUTE);
+    }
 }
 
 #[test]
@@ -418,7 +437,12 @@ fn random_histories_deliver_exactly_what_a_model_predicts() {
                     bed.switch.disconnect(&one.peer.route);
                     one.allocated = 0;
                 }
-                2..10 => bed.switch.sweep(bed.now),
+                2..10 => {
+                    // Both owners are still in their calls.
+                    bed.ticket(0);
+                    bed.ticket(1);
+                    bed.switch.sweep(bed.now);
+                }
                 10..40 => bed.pass(rng.random_range(0..MINUTE)),
                 action @ 40..100 => {
                     let is_live = now < one.allocated;
