@@ -6,11 +6,17 @@ use posthouse_spec::call::{CallJoin, LinkOffer, LinkSignal, LinkStep};
 use posthouse_spec::cbor::{List, Text};
 use posthouse_spec::limits::{MAX_CALL_LINKS, MAX_CANDIDATE, MAX_CANDIDATES, MAX_DESCRIPTION};
 use posthouse_spec::turn::TurnTicket;
-use posthouse_spec::{CallSession, DeviceId};
+use posthouse_spec::{CallSession, DeviceId, Millis};
 
 use super::messages::{Entry, Participant};
 use super::paths::{Paths, ice_server};
 use crate::model::call::{CallLink, IceServer, LinkProblem};
+
+/// Average time between two new links to one device, milliseconds. Each costs a connection and signals to the whole chat. Two honest
+/// devices cannot ask for more, because each leaves 3 seconds between its joins.
+const LINK_GAP_MS: u64 = 1_500;
+/// Number of new links to one device that may follow each other without that gap.
+const LINK_BURST: u64 = 4;
 
 /// What the program that handles the media says about its side of a link.
 pub(crate) enum Local {
@@ -29,7 +35,7 @@ struct Link {
     offers: bool,
     own_ticket: Option<TurnTicket>,
     peer_ticket: Option<TurnTicket>,
-    /// Set once the URLs of both relays are known. The link is shown from then on.
+    /// Set by [`Links::choose_servers`]. The link is shown from then on.
     servers: Option<Vec<IceServer>>,
     is_described: bool,
     description: Option<String>,
@@ -41,11 +47,13 @@ pub(super) struct Links {
     entry: Entry,
     all: BTreeMap<DeviceId, Link>,
     last_number: u64,
+    /// For each device with recent links, the time at which their gaps have passed.
+    paced_until: BTreeMap<DeviceId, Millis>,
 }
 
 impl Links {
     pub(super) fn new(entry: Entry) -> Self {
-        Self { entry, all: BTreeMap::new(), last_number: 0 }
+        Self { entry, all: BTreeMap::new(), last_number: 0, paced_until: BTreeMap::new() }
     }
 
     pub(super) fn peers(&self) -> impl Iterator<Item = &Participant> {
@@ -168,16 +176,21 @@ impl Links {
     }
 
     /// Chooses the TURN servers of the new links whose relays are known by now. An offer also waits for a fresh ticket.
-    pub(super) fn choose_servers(&mut self, me: &Participant, paths: &Paths) {
+    ///
+    /// The links to a device that replaces them too often wait as well, so that only the newest of them is made.
+    pub(super) fn choose_servers(&mut self, me: &Participant, paths: &Paths, now: Millis) {
+        self.paced_until.retain(|_, until| now < *until);
         for link in self.all.values_mut().filter(|link| link.servers.is_none()) {
             let (Some(own_urls), Some(peer_urls)) = (paths.urls(&me.home), paths.urls(&link.peer.home))
             else {
                 continue;
             };
+            let until = self.paced_until.get(&link.peer.device).unwrap_or(&now).after(LINK_GAP_MS);
+            if until > now.after(LINK_BURST * LINK_GAP_MS) || link.offers && !paths.is_fresh() {
+                continue;
+            }
+            self.paced_until.insert(link.peer.device, until);
             if link.offers {
-                if !paths.is_fresh() {
-                    continue;
-                }
                 link.own_ticket = paths.ticket().cloned();
             }
             let own = ice_server(own_urls, link.own_ticket.as_ref());

@@ -123,6 +123,13 @@ impl Machine {
         }
     }
 
+    /// Compares the system's clock, which shows `date`, with the machine's, which stands still while the computer sleeps.
+    pub(crate) fn check_sleep(&mut self, date: Millis, now: Millis) {
+        if let Some(own) = &mut self.own {
+            own.check_sleep(date, now, &mut self.outbox);
+        }
+    }
+
     /// Sends this side's description of a link, or its late candidates.
     pub(crate) fn negotiate(&mut self, session: CallSession, link: u64, local: Local) {
         if let Some(own) = self.own.as_mut().filter(|own| own.id == session)

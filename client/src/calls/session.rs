@@ -19,6 +19,8 @@ pub(crate) const RINGING_MS: u64 = 60_000;
 const NEW_MS: u64 = 15_000;
 /// Time without a sign from the program that handles the media, after which the session ends, milliseconds.
 const KEEP_MS: u64 = 30_000;
+/// Longest sleep of the computer that a session survives, milliseconds.
+const MAX_SLEEP_MS: u64 = 60_000;
 /// Time without the other person after which a direct call ends, milliseconds.
 const LOST_MS: u64 = 45_000;
 /// Time without any other account after which a device leaves a group's call, milliseconds.
@@ -64,6 +66,8 @@ pub(super) struct Session {
     pub(super) kept: Millis,
     pub(super) beacon_due: Millis,
     began: Millis,
+    /// How far the system's clock was last ahead of the machine's, milliseconds.
+    clock_offset: Option<u64>,
     /// Whether this session has started `call`.
     is_caller: bool,
     /// The call that this session has started and given up, until a join has said so.
@@ -95,6 +99,7 @@ impl Session {
             kept: now,
             beacon_due: now,
             began: now,
+            clock_offset: None,
             is_caller,
             merged: None,
             company: None,
@@ -147,6 +152,14 @@ impl Session {
             u32::try_from(last.0.saturating_sub(company.first.0) / 1_000).unwrap_or(u32::MAX)
         });
         self.say(CallAction::Leave(CallLeave { session: self.id, seconds }), outbox);
+    }
+
+    /// Ends the session after a long sleep. Otherwise the microphone would be connected again, long after the user has closed the lid.
+    pub(super) fn check_sleep(&mut self, date: Millis, now: Millis, outbox: &mut Outbox) {
+        let offset = date.0.saturating_sub(now.0);
+        if self.clock_offset.replace(offset).is_some_and(|last| offset.saturating_sub(last) > MAX_SLEEP_MS) {
+            self.end(CallEnd::Lost, now, outbox);
+        }
     }
 
     fn say(&self, action: CallAction, outbox: &mut Outbox) {
@@ -254,7 +267,7 @@ impl Session {
         if let Some(why) = self.reason_to_end(around) {
             return self.end(why, around.now, outbox);
         }
-        self.links.choose_servers(around.me, paths);
+        self.links.choose_servers(around.me, paths, around.now);
         if !is_online {
             return;
         }

@@ -1,9 +1,9 @@
 //! Runs machines against each other with a virtual clock. A seed decides the users' actions, the delays, and what is lost.
 
-use std::collections::{BTreeMap, VecDeque};
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
-use posthouse_spec::call::CallAction;
-use posthouse_spec::cbor::Text;
+use posthouse_spec::call::{CallAction, CallJoin};
+use posthouse_spec::cbor::{List, Text};
 use posthouse_spec::limits::MAX_CALL_DEVICES;
 use posthouse_spec::turn::TurnTicket;
 use posthouse_spec::{AccountId, CallId, CallSession, DeviceId, Epoch, Millis, RoomId};
@@ -291,4 +291,50 @@ fn a_session_ends_earlier_tickets_once_and_gets_a_new_one_every_minute() {
         network.pass(150_000);
         assert_eq!(std::mem::take(&mut network.devices[0].tickets), [true, false, false]);
     }
+}
+
+#[test]
+fn a_session_ends_if_the_computer_sleeps_for_more_than_a_minute() {
+    let (mut network, mut date) = (Network::new(0, 1), Millis(1_800_000_000_000));
+    let mut sleep = |network: &mut Network, ms| {
+        network.pass(1_000);
+        date = date.after(1_000 + ms);
+        network.devices[0].machine.check_sleep(date, network.now);
+        network.devices[0].own().unwrap().end
+    };
+    for _ in 0..2 {
+        network.call(0);
+        assert_eq!(sleep(&mut network, 3_600_000), None, "a sleep before the session counts");
+        assert_eq!([sleep(&mut network, 60_000), sleep(&mut network, 60_000)], [None, None]);
+        assert_eq!(sleep(&mut network, 60_001), Some(CallEnd::Lost));
+    }
+}
+
+#[test]
+fn a_flood_of_joins_makes_few_links_and_delays_no_other_device() {
+    let mut network = Network::new(0, 3);
+    network.call(0);
+    let join = |network: &mut Network, from: usize| {
+        let (call, sender) = (network.devices[0].own().unwrap().id, network.devices[from].me.clone());
+        let session = CallSession::new(network.rng.random());
+        let join = CallJoin { session, linked: List::default(), ticket: None, is_private: false, merged: None };
+        network.devices[0].machine.take(CHAT, sender, Input::Join(call, join), network.now);
+    };
+    let shown = |network: &Network, to: usize| Some(network.devices[0].link(&network.devices[to])?.0.number);
+    // The first link to a relay waits for its URLs.
+    (1..3).for_each(|from| join(&mut network, from));
+    network.pass(3_000);
+    let mut made = BTreeSet::new();
+    for step in 0..300 {
+        join(&mut network, 1);
+        if step % 30 == 0 {
+            join(&mut network, 2);
+        }
+        network.pass(STEP_MS);
+        made.extend(shown(&network, 1));
+        assert!(shown(&network, 2).is_some(), "an honest repair waits at step {step}");
+    }
+    assert_eq!(made.len(), 23);
+    network.pass(1_500);
+    assert!(shown(&network, 1).is_some(), "the last join is lost");
 }

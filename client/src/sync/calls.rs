@@ -25,9 +25,6 @@ use crate::vault::Reader;
 use crate::vault::messages::names;
 use crate::vault::messages::retention::ConversationId;
 
-/// Longest sleep of the computer that a session survives, milliseconds.
-const MAX_SLEEP_MS: u64 = 60_000;
-
 /// Ends the calls when the sync ends. The other devices notice that from the missing beacons.
 struct Running<'a>(&'a SharedCalls);
 
@@ -60,7 +57,7 @@ pub(super) fn run(context: &Context) -> impl Future<Output = Result<(), ClientEr
 
 async fn drive(context: &Context, stepped: &Notify) -> Result<(), ClientError> {
     let (calls, mut commits) = (&*context.calls, context.vault.commits());
-    let (mut was_busy, mut offset) = (false, clock_offset(calls));
+    let mut was_busy = false;
     loop {
         let wait = calls.with(|machine, now| machine.wake_at(now).map(|at| at.0 - now.0)).flatten();
         tokio::select! {
@@ -68,11 +65,7 @@ async fn drive(context: &Context, stepped: &Notify) -> Result<(), ClientError> {
             _ = commits.changed(), if wait.is_some() => {}
             () = sleep(Duration::from_millis(wait.unwrap_or_default())), if wait.is_some() => {}
         }
-        let before = std::mem::replace(&mut offset, clock_offset(calls));
-        if was_busy && offset > before.saturating_add(MAX_SLEEP_MS) {
-            // Otherwise the microphone would be connected again, long after the user has closed the lid.
-            calls.with(|machine, now| machine.leave(None, CallEnd::Lost, now));
-        }
+        calls.with(|machine, now| machine.check_sleep(clock::now(), now));
         let is_idle =
             || calls.with(|machine, _| machine.is_idle()) != Some(false) && calls.inbox.lock().is_empty();
         if !was_busy && is_idle() {
@@ -89,11 +82,6 @@ async fn drive(context: &Context, stepped: &Notify) -> Result<(), ClientError> {
         }
         was_busy = !is_idle();
     }
-}
-
-/// Returns how far the system's clock is ahead of the machine's, which stands still while the computer sleeps.
-fn clock_offset(calls: &SharedCalls) -> u64 {
-    clock::now().0.saturating_sub(calls.now().0)
 }
 
 /// Brings the machine up to date. Returns the signals to send; if there are none, it has published the state.
