@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use bytes::Bytes;
 use posthouse_relay_rules::mailbox::MailboxKey;
-use posthouse_relay_rules::wake::Arrival;
+use posthouse_relay_rules::wake::{Arrival, Source};
 use posthouse_spec::account::{AliasBinding, ClaimedKeyPackages};
 use posthouse_spec::client::Refusal;
 use posthouse_spec::envelope::LaneClass;
@@ -61,6 +61,8 @@ pub enum WakeEvent {
         devices: Vec<MailboxKey>,
         /// What waits.
         arrival: Arrival,
+        /// Who has sent it.
+        source: Source,
     },
     /// A member of a group has invited devices to its successor.
     Continued {

@@ -4,7 +4,16 @@ use posthouse_crypto::mention::MentionKey;
 use posthouse_spec::client::http::{Mute, WakeSettings};
 use posthouse_spec::hint::Hint;
 use posthouse_spec::limits::MAX_MUTES;
-use posthouse_spec::{Millis, RoomId};
+use posthouse_spec::{AccountId, Domain, Millis, RoomId};
+
+/// What a relay knows about the sender of an item.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum Source {
+    /// One of its own accounts.
+    Account(AccountId),
+    /// Somebody at this relay, which does not say who.
+    Relay(Domain),
+}
 
 /// An item in a mailbox that is worth a notification, unless the user has muted its room.
 #[derive(Debug, Clone, PartialEq, Eq)]

@@ -3,5 +3,5 @@
 mod arrival;
 mod schedule;
 
-pub use self::arrival::{Arrival, inherited_mutes, sorted_mutes};
+pub use self::arrival::{Arrival, Source, inherited_mutes, sorted_mutes};
 pub use self::schedule::{RING_MS, Schedule};

@@ -13,6 +13,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use posthouse_spec::client::http::{WakeSettings, WakeSetup};
 use posthouse_spec::{Millis, RoomId};
 
+use super::arrival::Source;
+
 /// A minute, milliseconds.
 const MINUTE_MS: u64 = 60 * 1000;
 const WEEK_MINUTES: u64 = 7 * 24 * 60;
@@ -38,9 +40,12 @@ const MAX_TRIES: u32 = 13;
 /// Time for which a call rings, milliseconds.
 pub const RING_MS: u64 = MINUTE_MS;
 /// Maximum number of calls that wake a device at once within [`RINGS_PERIOD_MS`]. Any sender can claim that a message is a call.
-const MAX_RINGS: usize = 6;
-/// Maximum number of those from one room, so that one chat cannot use up the limit.
-const MAX_ROOM_RINGS: usize = 3;
+const MAX_RINGS: usize = 12;
+/// Maximum number of those from one source, so that it cannot use up the limit.
+const MAX_SOURCE_RINGS: usize = 6;
+/// Maximum number of a source's calls that follow an earlier one in the same room. The rest is left for its other rooms, because the
+/// people at another relay share one source.
+const MAX_REPEATED_RINGS: usize = 2;
 const RINGS_PERIOD_MS: u64 = 10 * MINUTE_MS;
 
 /// The wake-ups that one device got, and its next one.
@@ -63,7 +68,7 @@ pub struct Schedule {
     /// Number of wake-ups for each room since the device was last connected.
     counts: BTreeMap<RoomId, u32>,
     /// The recent calls that have woken the device at once, also before that connection.
-    rings: Vec<(Millis, RoomId)>,
+    rings: Vec<(Millis, Source, RoomId)>,
     /// Time of the substitute for a call's wake-up.
     substitute: Option<Millis>,
 }
@@ -134,14 +139,13 @@ impl Schedule {
 
     /// The start of a call has arrived in a room. Returns whether the device is to be woken for it now, apart from the attempts of this
     /// schedule. If not, the call counts as an ordinary message.
-    pub fn ring(&mut self, setup: &WakeSetup, room: RoomId, now: Millis) -> bool {
-        self.rings.retain(|(at, _)| now < at.after(RINGS_PERIOD_MS));
-        let of_room = self.rings.iter().filter(|(_, other)| *other == room).count();
-        if self.rings.len() >= MAX_RINGS || of_room >= MAX_ROOM_RINGS || awake(&setup.settings, now) != now {
+    pub fn ring(&mut self, setup: &WakeSetup, source: &Source, room: RoomId, now: Millis) -> bool {
+        self.rings.retain(|(at, ..)| now < at.after(RINGS_PERIOD_MS));
+        if !self.may_ring(source, room) || awake(&setup.settings, now) != now {
             self.arrive(setup, room, now);
             return false;
         }
-        self.rings.push((now, room));
+        self.rings.push((now, source.clone(), room));
         self.newest = now;
         // A retry or a reminder will tell of the call, too.
         if self.tries == 0 && (setup.each || !self.is_outstanding()) {
@@ -149,6 +153,14 @@ impl Schedule {
             self.substitute.get_or_insert(at);
         }
         true
+    }
+
+    /// Checks whether one more call stays within the limits.
+    fn may_ring(&self, source: &Source, room: RoomId) -> bool {
+        let earlier = self.rings.iter().filter(|(_, other, _)| other == source).map(|(.., room)| *room);
+        let calls: Vec<RoomId> = earlier.chain([room]).collect();
+        let repeated = calls.len() - calls.iter().collect::<BTreeSet<_>>().len();
+        self.rings.len() < MAX_RINGS && calls.len() <= MAX_SOURCE_RINGS && repeated <= MAX_REPEATED_RINGS
     }
 
     /// The device reads its mailbox without connecting. So it has got the wake-up for a call, which now counts like any other.
@@ -237,6 +249,7 @@ fn awake(settings: &WakeSettings, at: Millis) -> Millis {
 
 #[cfg(test)]
 mod tests {
+    use posthouse_spec::AccountId;
     use posthouse_spec::client::http::{Base64, QuietTime, WakeTarget};
 
     use super::*;
@@ -304,8 +317,12 @@ mod tests {
 
         /// Returns whether the call wakes the phone at once.
         fn is_called(&mut self, room: RoomId, seconds: u64) -> bool {
+            self.is_called_by(&Source::Relay("b.example".parse().unwrap()), room, seconds)
+        }
+
+        fn is_called_by(&mut self, source: &Source, room: RoomId, seconds: u64) -> bool {
             self.until(seconds);
-            self.schedule.ring(&self.setup, room, at(seconds))
+            self.schedule.ring(&self.setup, source, room, at(seconds))
         }
 
         fn peeks(&mut self, seconds: u64) {
@@ -486,7 +503,27 @@ mod tests {
         }
         assert_eq!(rung, [0, 1, 2, 600, 601, 602]);
         let others = (10..20).filter(|byte| phone.is_called(RoomId::new([*byte; 32]), 15 * MINUTE));
-        assert_eq!(others.count(), MAX_RINGS - MAX_ROOM_RINGS);
+        assert_eq!(others.count(), 3);
+    }
+
+    /// Calls five times in each of the first rooms. Returns how many calls wake the phone at once.
+    fn flood(phone: &mut Phone, source: &Source, rooms: u8) -> usize {
+        let calls = (0..rooms).flat_map(|room| [RoomId::new([room; 32]); 5]);
+        calls.filter(|room| phone.is_called_by(source, *room, 0)).count()
+    }
+
+    #[test]
+    fn one_sender_leaves_calls_for_others_even_in_the_same_rooms_and_the_total_is_bounded() {
+        let mut phone = Phone::once();
+        let woken = [1, 2, 3].map(|byte| flood(&mut phone, &Source::Account(AccountId::new([byte; 32])), 50));
+        assert_eq!(woken, [6, 6, 0]);
+    }
+
+    #[test]
+    fn a_sender_with_three_rooms_leaves_a_call_for_someone_at_the_same_foreign_relay() {
+        let (mut phone, relay) = (Phone::once(), Source::Relay("b.example".parse().unwrap()));
+        assert_eq!(flood(&mut phone, &relay, 3), 5);
+        assert!(phone.is_called_by(&relay, RoomId::new([9; 32]), 0));
     }
 
     #[test]

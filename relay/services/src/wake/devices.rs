@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use posthouse_relay_rules::mailbox::MailboxKey;
-use posthouse_relay_rules::wake::Schedule;
+use posthouse_relay_rules::wake::{Schedule, Source};
 use posthouse_spec::client::http::{Mute, WakeSetup};
 use posthouse_spec::{AccountId, DeviceId, Millis, RoomId};
 
@@ -86,9 +86,9 @@ impl Devices {
     }
 
     /// Notes the start of a call for a device.
-    pub(super) fn ring(&mut self, who: &MailboxKey, room: RoomId, now: Millis) {
+    pub(super) fn ring(&mut self, who: &MailboxKey, source: &Source, room: RoomId, now: Millis) {
         let mut rings = false;
-        self.reschedule(who, |schedule, setup| rings = schedule.ring(setup, room, now));
+        self.reschedule(who, |schedule, setup| rings = schedule.ring(setup, source, room, now));
         self.called.extend(rings.then_some(*who));
     }
 

@@ -176,7 +176,7 @@ impl Wakes {
         let now = (self.0.clock)();
         let (mut known, mut has_changed) = (self.0.devices.lock(), false);
         match event {
-            WakeEvent::Arrived { devices, arrival } => {
+            WakeEvent::Arrived { devices, arrival, source } => {
                 for who in &devices {
                     let Some(Subscription { setup, mutes }) = known.find(who).map(|it| &*it.subscription)
                     else {
@@ -186,7 +186,7 @@ impl Wakes {
                         continue;
                     }
                     if arrival.rings(mutes) {
-                        known.ring(who, arrival.room, now);
+                        known.ring(who, &source, arrival.room, now);
                         has_changed = true;
                     } else {
                         has_changed |= known
@@ -506,6 +506,7 @@ fn row(who: MailboxKey, subscription: &Subscription, schedule: &Schedule) -> ser
 
 #[cfg(test)]
 mod tests {
+    use posthouse_relay_rules::wake::Source;
     use posthouse_relay_store::StoreCallbacks;
     use posthouse_spec::{DeviceId, Millis};
     use tokio_util::task::TaskTracker;
@@ -536,7 +537,7 @@ mod tests {
             (tempfile::tempdir().unwrap(), format!("http://{}/up", service.local_addr().unwrap()));
         let (wakes, who) = with_device(folder.path(), &endpoint, Millis(RING_MS)).await;
         for (begun, is_sent) in [(Millis(0), false), (Millis(1), true)] {
-            wakes.0.devices.lock().ring(&who, UNKNOWN_ROOM, begun);
+            wakes.0.devices.lock().ring(&who, &Source::Account(who.account), UNKNOWN_ROOM, begun);
             let attempts = wakes.0.devices.lock().begin_due(begun);
             tokio::select! {
                 () = wakes.ring(&attempts[0]) => assert!(!is_sent),

@@ -176,7 +176,7 @@ impl Tx {
         if item.silent == Some(true) {
             self.deliver_silently(open, new).await?;
         } else {
-            self.wake_for(&open, &new);
+            self.wake_for(&open, &new, None);
             self.deliver_all(open, new).await?;
         }
         Ok(PlaceOutcome::Done)

@@ -1,7 +1,7 @@
 //! How devices want to be woken, and which items wake them.
 
 use posthouse_relay_rules::mailbox::MailboxKey;
-use posthouse_relay_rules::wake::Arrival;
+use posthouse_relay_rules::wake::{Arrival, Source};
 use posthouse_spec::client::http::{Mute, WakeSettings};
 use posthouse_spec::limits::HINT_PREFIX;
 use posthouse_spec::{AccountId, DeviceId, Millis, RoomId};
@@ -194,14 +194,21 @@ impl Store {
 
 impl Tx {
     /// Reports a message, an invitation or a card for those devices that are not connected, unless its hint is silent.
-    pub(crate) fn wake_for<'a>(&mut self, devices: impl IntoIterator<Item = &'a MailboxKey>, item: &NewItem) {
+    /// `sender` is the account that has submitted a message to this relay.
+    pub(crate) fn wake_for<'a>(
+        &mut self,
+        devices: impl IntoIterator<Item = &'a MailboxKey>,
+        item: &NewItem,
+        sender: Option<AccountId>,
+    ) {
         let is_away = |who: &MailboxKey| !self.shared.mailboxes.is_watched(who);
         let devices: Vec<MailboxKey> = devices.into_iter().copied().filter(is_away).collect();
         if !devices.is_empty()
             && let Some(arrival) =
                 arrival(item.kind == ItemKind::Message, item.room, item.received, &item.body)
         {
-            self.notifications.wakes.push(WakeEvent::Arrived { devices, arrival });
+            let source = sender.map_or_else(|| Source::Relay(item.origin.clone()), Source::Account);
+            self.notifications.wakes.push(WakeEvent::Arrived { devices, arrival, source });
         }
     }
 

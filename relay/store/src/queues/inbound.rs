@@ -220,7 +220,7 @@ impl Tx {
             welcome: None,
         };
         let full = local.len() - open.len();
-        self.wake_for(&open, &new);
+        self.wake_for(&open, &new, None);
         self.deliver_all(open, new).await?;
         if full == 0 {
             return Ok(PlaceOutcome::Done);

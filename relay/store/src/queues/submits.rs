@@ -168,7 +168,7 @@ impl Tx {
             return Ok(full == 0 && behind.is_empty());
         }
         // One's own devices do not wake each other.
-        self.wake_for(open.iter().filter(|who| who.account != *sender), &item);
+        self.wake_for(open.iter().filter(|who| who.account != *sender), &item, Some(*sender));
         let id = self.add_item(item);
         for who in &open {
             self.deliver(who, id, room, bytes).await?;

@@ -169,7 +169,7 @@ impl Tx {
             if is_direct || was_member || claimant == Some(&account) {
                 self.deliver_silently(devices, item).await?;
             } else {
-                self.wake_for(&devices, &item);
+                self.wake_for(&devices, &item, None);
                 self.deliver_all(devices, item).await?;
             }
         }

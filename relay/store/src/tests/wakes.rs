@@ -6,7 +6,7 @@ use parking_lot::Mutex;
 use posthouse_crypto::{identity, key_package_hash, verify};
 use posthouse_relay_rules::mailbox::MailboxKey;
 use posthouse_relay_rules::quota::Quotas;
-use posthouse_relay_rules::wake::Arrival;
+use posthouse_relay_rules::wake::{Arrival, Source};
 use posthouse_spec::account::{Continues, DeviceKeys, KeyClaim};
 use posthouse_spec::cbor::Octets;
 use posthouse_spec::client::http::{Base64, Mute, WakeSettings, WakeTarget};
@@ -82,7 +82,8 @@ async fn silent_items_wake_neither_at_once_nor_later_and_hide_no_message() {
     assert_eq!(waking(&world, alice).await, Some(ROOM));
     world.store.close().await;
     let arrival = Arrival::message(ROOM, NOW, b"hello").unwrap();
-    assert_eq!(*events.lock(), [WakeEvent::Arrived { devices: vec![alice], arrival }]);
+    let source = Source::Account(world.anna.who.account);
+    assert_eq!(*events.lock(), [WakeEvent::Arrived { devices: vec![alice], arrival, source }]);
 }
 
 #[tokio::test]
