@@ -8,7 +8,7 @@ use posthouse_spec::{AccountId, CallId, CallSession, DeviceId, Domain, Millis};
 use crate::vault::messages::retention::ConversationId;
 
 /// Interval between the beacons of a caller who waits for an answer, milliseconds.
-const RINGING_BEACON_MS: u64 = 2_000;
+pub(crate) const RINGING_BEACON_MS: u64 = 2_000;
 /// Interval between other beacons, milliseconds.
 const BEACON_MS: u64 = 5_000;
 

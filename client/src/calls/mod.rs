@@ -14,7 +14,7 @@ mod view;
 
 pub(crate) use self::links::Local;
 pub(crate) use self::machine::Machine;
-pub(crate) use self::messages::{Entry, Input, Output, Participant};
+pub(crate) use self::messages::{Entry, Input, Output, Participant, RINGING_BEACON_MS};
 pub(crate) use self::paths::{ice_server, usable_urls};
 pub(crate) use self::session::RINGING_MS;
 pub(crate) use self::view::{ChatFacts, LineFacts};

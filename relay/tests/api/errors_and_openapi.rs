@@ -91,6 +91,7 @@ async fn the_document_lists_every_route() {
         "post /v1/directory/{domain}",
         "post /v1/invitations",
         "post /v1/key-packages",
+        "post /v1/mailbox/ephemerals",
         "post /v1/reports",
         "post /v1/rooms/{room}/commits",
         "post /v1/rooms/{room}/compare",

@@ -63,6 +63,18 @@ async fn a_peek_acknowledges_nothing_and_is_no_connection() {
 }
 
 #[tokio::test]
+async fn asking_for_ephemerals_needs_a_session_and_is_no_connection() {
+    let relay = TestRelay::start().await;
+    let alice = relay.register("alice").await;
+    let request = || relay.web.post(format!("{}/v1/mailbox/ephemerals", relay.url));
+    relay.ask(request(), None).await.assert_error(401, "unauthenticated");
+    assert_eq!(relay.ask(request(), Some(&alice.token)).await.ok(), json!([]));
+    let devices = relay.get("/v1/devices", Some(&alice.token)).await.ok();
+    assert_eq!(devices["devices"][0]["online"], false);
+    relay.close().await;
+}
+
+#[tokio::test]
 async fn a_peek_needs_a_session_and_a_number_and_is_open_to_pages() {
     let relay = TestRelay::start().await;
     let alice = relay.register("alice").await;

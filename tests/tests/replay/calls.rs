@@ -261,9 +261,9 @@ fn imported_calls_read_as_before_and_neither_ring_nor_count_as_new() {
 /// Closes the phone, and lets its relay wake it for each message. Returns a function that takes the TTLs of the wake-ups so far.
 async fn close_phone(world: &mut World) -> impl FnMut() -> Vec<String> + use<> {
     let listener = TcpListener::bind("127.0.2.1:8000").await.expect("the address is free");
-    let (pushes, mut pushed) = mpsc::unbounded_channel();
+    let (pushes, mut pushed) = mpsc::channel(16);
     let record = move |headers: HeaderMap| {
-        pushes.send(headers["ttl"].to_str().expect("a number").to_owned()).expect("the test runs");
+        pushes.try_send(headers["ttl"].to_str().expect("a number").to_owned()).expect("few wake-ups");
         std::future::ready(())
     };
     tokio::spawn(axum::serve(listener, axum::Router::new().fallback(record)).into_future());
@@ -337,12 +337,12 @@ fn a_peek_finds_a_call_ringing_only_while_a_running_device_would_ring() {
         hang_up(world, "alice");
         pass(world, 1_000).await;
 
-        world.log("the caller's app crashes, so only the age of the call ends it");
+        world.log("the caller's app crashes, so only the missing beacons end the call");
         call(world, "alice", &bob).await;
-        world.offline("alice").await;
-        world.wait(50).await;
+        pass(world, 40_000).await;
         assert_eq!(peek(world).await, rings);
-        world.wait(15).await;
+        world.offline("alice").await;
+        world.wait(6).await;
         assert_eq!(peek(world).await, missed);
 
         world.online("alice").await;
@@ -364,6 +364,27 @@ fn a_peek_finds_a_call_ringing_only_while_a_running_device_would_ring() {
         world["bob"].client.block(&world["alice"].alias().await).await.expect("a contact");
         pass(world, 2_000).await;
         assert_eq!(peek(world).await, missed);
+    });
+}
+
+#[test]
+fn a_peek_finds_a_delayed_call_missed_even_if_its_caller_is_calling_again() {
+    story(async |world| {
+        let (alice, bob) = two_people(world).await;
+        let _pushes = close_phone(world).await;
+        world.cut("a", "b");
+        world.wait(2).await;
+        call(world, "alice", &bob).await;
+        world.offline("alice").await;
+        world.wait(120).await;
+        world.restore_links();
+        world.until("the call arrives", async || !lines(world, "bob", &alice).await.is_empty()).await;
+        assert_eq!(peek(world).await, Some((None, CallOutcome::Missed)));
+
+        world.online("alice").await;
+        call(world, "alice", &bob).await;
+        let events = world.peek("phone").await.events;
+        assert_eq!(events.iter().filter_map(|peeked| peeked.call).collect::<Vec<_>>(), [CallState::Ringing]);
     });
 }
 

@@ -86,7 +86,7 @@ pub struct PeekedEvent {
     pub is_new: bool,
     /// The message that the event's message answers.
     pub quoted: Option<Box<Message>>,
-    /// Whether the call that the event's message has started seems to be ringing or running.
+    /// Whether the call that the event's message has started is ringing or running.
     pub call: Option<CallState>,
 }
 
@@ -208,7 +208,8 @@ impl Mailbox {
         let has_new_items = self.position.last > self.seen.0;
         look_ups::run(context, patience, |event| self.events.push((event, has_new_items))).await?;
         let (own, relay_time) = (context.owner.account.id(), context.relay.own_time().await);
-        let events = current(context.vault.read().await?.db()?, &self.events, &own, relay_time)?;
+        let mut events = current(context.vault.read().await?.db()?, &self.events, &own, relay_time)?;
+        Box::pin(ringing::confirm(context, &mut events)).await?;
         Ok(Peeked {
             alias: context.owner.alias.clone(),
             events,

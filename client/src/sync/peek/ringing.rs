@@ -1,22 +1,101 @@
-//! Whether a call is still on. A peek gets no beacons, so it goes by the age of the start and by the signals in the mailbox.
+//! Whether a call is still on. The age of its start and the signals in the mailbox rule out most calls. The others need a beacon, as in a
+//! running app, because the start may have waited at another relay, or the caller's app may have crashed.
 
-use posthouse_spec::{AccountId, Millis};
+use std::time::Duration;
+
+use posthouse_runtime::time::{Instant, sleep};
+use posthouse_spec::client::http::Base64;
+use posthouse_spec::client::socket::EphemeralPush;
+use posthouse_spec::slot::EphemeralBody;
+use posthouse_spec::{AccountId, CallId, Millis, RoomId};
+use reqwest::Method;
 use rusqlite::Connection;
 
-use crate::calls::RINGING_MS;
+use super::PeekedEvent;
+use crate::calls::{RINGING_BEACON_MS, RINGING_MS};
 use crate::clock;
-use crate::error::VaultError;
+use crate::context::Context;
+use crate::error::{ClientError, VaultError};
 use crate::model::call::CallState;
+use crate::model::event::Event;
 use crate::model::message::Message;
 use crate::model::moving::ChatNotice;
 use crate::rooms::calls::access;
+use crate::vault::Reader;
 use crate::vault::messages::calls;
 use crate::vault::people::contacts;
 use crate::vault::people::contacts::Relationship;
 use crate::vault::rooms::{memberships, room};
 
-/// Returns the state of the call that a message has started, unless it is over or this account has responded. `relay_time` is the
-/// present time at the relay, because this device's clock may be minutes off.
+const DOING: &str = "find out whether a call is ringing";
+/// Time for which a peek waits for a caller's beacon. One of two may be lost.
+const BEACON_WAIT: Duration = Duration::from_millis(2 * RINGING_BEACON_MS + 200);
+/// Pause between two requests for ephemerals.
+const PAUSE: Duration = Duration::from_millis(300);
+
+/// What an ephemeral says about calls.
+enum Sign {
+    /// This account lets this call ring.
+    Rings(AccountId, CallId),
+    /// This chat has another epoch than in the view, so its beacons cannot be read.
+    Unreadable(RoomId),
+}
+
+impl Sign {
+    fn read(vault: &mut Reader<'_>, push: &EphemeralPush) -> Result<Option<Self>, VaultError> {
+        let Some(row) = room::by_id(vault.db()?, &push.room)? else { return Ok(None) };
+        if row.epoch != push.epoch {
+            return Ok(Some(Self::Unreadable(row.chat)));
+        }
+        let Ok((state, keys)) = vault.room(&push.room) else { return Ok(None) };
+        Ok(match state.open_ephemeral(keys, &push.origin, &push.body) {
+            Ok((member, EphemeralBody::Call(beacon))) if beacon.rings => {
+                Some(Self::Rings(member.account, beacon.call))
+            }
+            _ => None,
+        })
+    }
+
+    /// Checks whether the call that an event has started counts as on. In doubt it does, because the app stops following a missed call.
+    fn confirms(&self, event: &Event) -> bool {
+        let Event::Message(start) = event else { return false };
+        match (self, &start.notice) {
+            (Self::Rings(caller, call), Some(ChatNotice::Call { id, .. })) => {
+                start.account == Some(*caller) && id == call
+            }
+            (Self::Rings(..), _) => false,
+            (Self::Unreadable(chat), _) => start.room == Some(*chat),
+        }
+    }
+}
+
+/// Waits for the beacons of the calls that have a [`state`], and removes the state of those that have none.
+pub(super) async fn confirm(context: &Context, events: &mut [PeekedEvent]) -> Result<(), ClientError> {
+    let mut doubtful: Vec<_> = events.iter_mut().filter(|peeked| peeked.call.is_some()).collect();
+    let mut first_answer: Option<Instant> = None;
+    while !doubtful.is_empty() {
+        let is_last = first_answer.is_some_and(|first| first.elapsed() >= BEACON_WAIT);
+        let ephemerals: Vec<Base64> =
+            context.relay.ask(&context.owner, DOING, Method::POST, "/v1/mailbox/ephemerals", None::<&()>).await?;
+        first_answer.get_or_insert_with(Instant::now);
+        for push in ephemerals.iter().filter_map(|push| push.read::<EphemeralPush>().ok()) {
+            if let Some(sign) = Sign::read(&mut context.vault.read().await?, &push)? {
+                doubtful.retain(|peeked| !sign.confirms(&peeked.event));
+            }
+        }
+        if is_last || doubtful.is_empty() {
+            break;
+        }
+        sleep(PAUSE).await;
+    }
+    for peeked in doubtful {
+        peeked.call = None;
+    }
+    Ok(())
+}
+
+/// Returns the state of the call that a message has started, unless it is known to be over or this account has responded.
+/// `relay_time` is the present time at the relay, because this device's clock may be minutes off.
 pub(super) fn state(
     db: &Connection,
     own: &AccountId,

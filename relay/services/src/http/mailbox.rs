@@ -39,3 +39,14 @@ pub(super) async fn peek(
         items.iter().map(|item| WaitingItem { seq: item.seq.0, item: Base64(item.delivery.to_vec()) });
     Ok(Json(MailboxResponse { items: items.collect(), colleagues: sockets.colleagues }))
 }
+
+/// Returns the ephemerals for this device since its last request, so that it can find out whether a call is still ringing.
+///
+/// The relay keeps them only for 5 seconds after a request, so the first answer is empty. The device does not count as connected.
+#[utoipa::path(
+    post, path = "/v1/mailbox/ephemerals", operation_id = "takeEphemerals", security(("session" = [])),
+    responses((status = 200, description = "The CBOR of each `ephemeral-push` in base64url, oldest first.", body = Vec<String>))
+)]
+pub(super) async fn ephemerals(State(App { sockets, .. }): State<App>, caller: Caller) -> Json<Vec<Base64>> {
+    Json(sockets.sessions.peek_ephemerals(*caller).iter().map(Base64::of).collect())
+}

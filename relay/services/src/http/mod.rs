@@ -123,6 +123,7 @@ fn endpoints() -> OpenApiRouter<App> {
         .routes(routes!(batches::look_up))
         .routes(routes!(batches::claim))
         .routes(routes!(mailbox::peek))
+        .routes(routes!(mailbox::ephemerals))
         .routes(routes!(notices::report))
         .routes(routes!(rooms::create, rooms::show))
         .routes(routes!(rooms::list))

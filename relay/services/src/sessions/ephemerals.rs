@@ -1,4 +1,4 @@
-//! Ephemerals: messages that are only delivered to connected devices and never stored.
+//! Ephemerals: messages that are only delivered to devices that are connected or peeking, and never stored.
 
 use posthouse_relay_rules::mailbox::MailboxKey;
 use posthouse_relay_rules::room::Roster;

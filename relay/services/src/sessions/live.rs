@@ -1,5 +1,6 @@
 //! The registry of connected devices, which wakes and closes their connections.
 
+use std::collections::VecDeque;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Arc, OnceLock};
 
@@ -15,6 +16,7 @@ use tokio_util::sync::CancellationToken;
 use tokio_util::task::TaskTracker;
 use tokio_util::task::task_tracker::TaskTrackerToken;
 
+use super::peekers::Peekers;
 use super::side_queue::SideQueue;
 use crate::budget::shares::{Share, Shares};
 use crate::metrics::SOCKETS;
@@ -31,6 +33,7 @@ pub struct Sessions(pub(super) Arc<Inner>);
 
 pub(super) struct Inner {
     live: Mutex<HashMap<MailboxKey, LiveConnection>>,
+    peekers: Peekers,
     permits: Arc<Semaphore>,
     max_connections: u32,
     /// Connections before `Hello`, by device.
@@ -146,6 +149,7 @@ impl Sessions {
     pub fn new(max_connections: u32, stop: CancellationToken, tasks: TaskTracker) -> Self {
         Self(Arc::new(Inner {
             live: Mutex::default(),
+            peekers: Peekers::default(),
             permits: Arc::new(Semaphore::new(max_connections as usize)),
             max_connections,
             before_hello: Shares::new(MAX_BEFORE_HELLO, max_connections as usize),
@@ -270,13 +274,19 @@ impl Sessions {
         }
     }
 
-    /// Sends an ephemeral to a device if it is connected and supports them. Never blocks.
+    /// Sends an ephemeral to a device if it is connected and supports them, or peeks at them. Never blocks.
     pub(super) fn send_ephemeral(&self, who: &MailboxKey, ephemeral: &EphemeralPush) {
+        self.0.peekers.offer(who, ephemeral);
         if let Some(side_queue) =
             self.0.live.lock().get(who).and_then(|live| live.signals.side_queue.as_ref())
         {
             side_queue.push_ephemeral(ephemeral.clone());
         }
+    }
+
+    /// Returns the ephemerals for a device since its last call of this, unless that was more than a few seconds ago.
+    pub(crate) fn peek_ephemerals(&self, who: MailboxKey) -> VecDeque<EphemeralPush> {
+        self.0.peekers.take(who)
     }
 
     /// Checks whether a device is connected.

@@ -15,6 +15,7 @@ mod connection;
 mod ephemerals;
 pub(crate) mod frames;
 mod live;
+mod peekers;
 mod reader;
 mod shared;
 mod side_queue;
