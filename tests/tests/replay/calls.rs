@@ -6,7 +6,7 @@ use std::time::Duration;
 use axum::http::HeaderMap;
 use posthouse_client::{
     CallEnd, CallError, CallLink, CallOptions, CallOutcome, CallState, CallsState, ChatNotice, Conversation,
-    ConversationFlag, Event, OldDevices, OwnCall,
+    ConversationFlag, Event, Message, OldDevices, OwnCall,
 };
 use posthouse_spec::CallId;
 use posthouse_spec::client::http::{WakeSettings, WakeSetup, WakeTarget};
@@ -98,7 +98,7 @@ async fn lines(
     name: &str,
     chat: &Conversation,
 ) -> Vec<(CallId, CallOutcome, Option<u32>, bool)> {
-    let line = |message: posthouse_client::Message| match message.notice? {
+    let line = |message: Message| match message.notice? {
         ChatNotice::Call { id, outcome, seconds, .. } => Some((id, outcome, seconds, message.unread)),
         _ => None,
     };
@@ -237,7 +237,7 @@ fn imported_calls_read_as_before_and_neither_ring_nor_count_as_new() {
         world["bob"].client.export(&mut export).await.expect("the vault is readable");
         std::fs::write("bob.jsonl", export).expect("the folder is writable");
         let notices = async |world: &World, name: &str| {
-            let calls = world[name].history(&alice).await.into_iter().filter(|message| message.is_call());
+            let calls = world[name].history(&alice).await.into_iter().filter(Message::is_call);
             calls.map(|message| message.notice).collect::<Vec<_>>()
         };
         let before = notices(world, "bob").await;
@@ -253,8 +253,11 @@ fn imported_calls_read_as_before_and_neither_ring_nor_count_as_new() {
             outcomes(world, "phone", &alice).await,
             [(CallOutcome::Answered, false), (CallOutcome::Declined, false), (CallOutcome::Missed, false)]
         );
+
+        // That makes her a contact, whose calls ring.
+        world.say("phone", &alice, "hello again").await;
         pass(world, 20_000).await;
-        assert!(session(world, "alice").is_some() && ringing(world).is_empty());
+        assert_eq!(state(world, "phone").calls[0].state, CallState::Running);
     });
 }
 

@@ -78,7 +78,8 @@ pub(super) async fn confirm(context: &Context, events: &mut [PeekedEvent]) -> Re
         let ephemerals: Vec<Base64> =
             context.relay.ask(&context.owner, DOING, Method::POST, "/v1/mailbox/ephemerals", None::<&()>).await?;
         first_answer.get_or_insert_with(Instant::now);
-        for push in ephemerals.iter().filter_map(|push| push.read::<EphemeralPush>().ok()) {
+        for encoded in &ephemerals {
+            let Ok(push) = encoded.read::<EphemeralPush>() else { continue };
             if let Some(sign) = Sign::read(&mut context.vault.read().await?, &push)? {
                 doubtful.retain(|peeked| !sign.confirms(&peeked.event));
             }
