@@ -206,3 +206,61 @@ async fn use_service(app: &App, mut calls: mpsc::Receiver<String>, out: &mpsc::S
         () = pass_answers => {}
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use std::sync::Arc;
+
+    use futures::future::BoxFuture;
+    use posthouse_client::{Profile, Unlock};
+    use posthouse_service::account::Account;
+    use posthouse_service::failure::Failure;
+    use posthouse_service::platform::{Platform, VaultChannels};
+
+    use super::*;
+    use crate::window::{Host, Notice, Window};
+
+    /// A program that never opens a vault.
+    struct Closed;
+
+    impl Platform for Closed {
+        fn device_name(&self) -> String {
+            String::new()
+        }
+
+        fn keep_open(
+            &self,
+            _: &Profile,
+            _: Option<Unlock>,
+            _: VaultChannels,
+        ) -> BoxFuture<'static, Result<(), Failure>> {
+            Box::pin(std::future::pending())
+        }
+    }
+
+    impl Host for Closed {
+        fn account(&self, profile: &Profile) -> Account {
+            Account::new(Self, profile.clone(), None)
+        }
+
+        fn notifier(self: Arc<Self>, _: &Arc<Window>, _: &Profile) -> Box<dyn FnMut(Notice) + Send> {
+            Box::new(drop::<Notice>)
+        }
+    }
+
+    #[test]
+    fn the_app_is_in_use_until_the_last_page_has_left_its_call_or_is_closed() {
+        let profile = Profile::locate(Some("absent".as_ref()), "default").unwrap();
+        let window = Window::new(Arc::new(Closed), profile.clone(), None);
+        let (app, flags) = (App::new(&window, profile), [false; 2].map(AtomicBool::new));
+        let [first, second] = flags.each_ref().map(|has| Focus { app: &app, has, in_call: AtomicBool::new(false) });
+        let report = |page: &Focus<'_>, params: Value| page.set(&FocusParams::deserialize(params).unwrap());
+        for page in [&first, &first, &second] {
+            report(page, json!({ "focused": false, "in_call": true }));
+        }
+        report(&first, json!({ "focused": false }));
+        assert!(window.is_in_use() && !window.has_focus());
+        drop(second);
+        assert!(!window.is_in_use());
+    }
+}
