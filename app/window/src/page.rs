@@ -253,7 +253,8 @@ mod tests {
         let profile = Profile::locate(Some("absent".as_ref()), "default").unwrap();
         let window = Window::new(Arc::new(Closed), profile.clone(), None);
         let (app, flags) = (App::new(&window, profile), [false; 2].map(AtomicBool::new));
-        let [first, second] = flags.each_ref().map(|has| Focus { app: &app, has, in_call: AtomicBool::new(false) });
+        let [first, second] =
+            flags.each_ref().map(|has| Focus { app: &app, has, in_call: AtomicBool::new(false) });
         let report = |page: &Focus<'_>, params: Value| page.set(&FocusParams::deserialize(params).unwrap());
         for page in [&first, &first, &second] {
             report(page, json!({ "focused": false, "in_call": true }));

@@ -317,7 +317,8 @@ fn a_flood_of_joins_makes_few_links_and_delays_no_other_device() {
     let join = |network: &mut Network, from: usize| {
         let (call, sender) = (network.devices[0].own().unwrap().id, network.devices[from].me.clone());
         let session = CallSession::new(network.rng.random());
-        let join = CallJoin { session, linked: List::default(), ticket: None, is_private: false, merged: None };
+        let join =
+            CallJoin { session, linked: List::default(), ticket: None, is_private: false, merged: None };
         network.devices[0].machine.take(CHAT, sender, Input::Join(call, join), network.now);
     };
     let shown = |network: &Network, to: usize| Some(network.devices[0].link(&network.devices[to])?.0.number);

@@ -75,8 +75,10 @@ pub(super) async fn confirm(context: &Context, events: &mut [PeekedEvent]) -> Re
     let mut first_answer: Option<Instant> = None;
     while !doubtful.is_empty() {
         let is_last = first_answer.is_some_and(|first| first.elapsed() >= BEACON_WAIT);
-        let ephemerals: Vec<Base64> =
-            context.relay.ask(&context.owner, DOING, Method::POST, "/v1/mailbox/ephemerals", None::<&()>).await?;
+        let ephemerals: Vec<Base64> = context
+            .relay
+            .ask(&context.owner, DOING, Method::POST, "/v1/mailbox/ephemerals", None::<&()>)
+            .await?;
         first_answer.get_or_insert_with(Instant::now);
         for encoded in &ephemerals {
             let Ok(push) = encoded.read::<EphemeralPush>() else { continue };

@@ -45,8 +45,8 @@ mod tests {
     #[tokio::test(start_paused = true)]
     async fn a_device_gets_only_its_own_ephemerals_since_a_recent_request() {
         let peekers = Peekers::default();
-        let [who, other] =
-            [1, 2].map(|byte| MailboxKey { account: AccountId::new([1; 32]), device: DeviceId::new([byte; 32]) });
+        let [who, other] = [1, 2]
+            .map(|byte| MailboxKey { account: AccountId::new([1; 32]), device: DeviceId::new([byte; 32]) });
         let (room, origin) = (RoomId::new([3; 32]), "a.example".parse().unwrap());
         let ephemeral = EphemeralPush { room, origin, epoch: Epoch(1), body: Octets::default() };
         for (wait, expected) in [(Duration::ZERO, 0), (KEPT / 2, 1), (KEPT / 2, 1), (KEPT, 0)] {
