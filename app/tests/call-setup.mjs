@@ -74,11 +74,11 @@ function barePage() {
     connection.ontrack = ({streams: [srcObject]}) =>
       document.body.append(Object.assign(new Audio(), {srcObject, autoplay: true}));
   };
-  const handle = async ({isAccepted, description, candidate}) => {
+  const handle = async ({description, candidate}) => {
     if (candidate) return connection.addIceCandidate(candidate);
-    if (description?.type !== 'answer') connect();
-    if (description) await connection.setRemoteDescription(description);
-    if (isAccepted || description.type === 'offer') await describe();
+    if (description.type === 'offer') connect();
+    await connection.setRemoteDescription(description);
+    if (description.type === 'offer') await describe();
   };
   window.bare = {
     open,
@@ -86,7 +86,8 @@ function barePage() {
     async accept() {
       const now = Date.now();
       await open();
-      window.tell({isAccepted: true});
+      connect();
+      await describe();
       return now;
     },
     end() {

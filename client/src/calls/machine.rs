@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
-use posthouse_spec::call::{CallAction, CallBeacon, CallSignal};
+use posthouse_spec::call::{CallAction, CallBeacon, CallJoin, CallSignal};
 use posthouse_spec::limits::MAX_CALL_DEVICES;
 use posthouse_spec::{CallId, CallSession, DeviceId, Millis};
 
@@ -16,6 +16,8 @@ use crate::vault::messages::retention::ConversationId;
 
 /// Number of ended sessions that are remembered, because a beacon can arrive after the leave.
 const MAX_ENDED: usize = 64;
+/// Number of joins that are remembered, because the beacon that makes a call ring can arrive after the caller's join.
+const MAX_JOINS: usize = 32;
 /// Maximum number of devices whose beacons are kept.
 const MAX_HEARD: usize = 1_024;
 
@@ -24,6 +26,9 @@ pub(crate) struct Machine {
     pub(super) me: Participant,
     pub(super) heard: Beacons,
     ended: VecDeque<CallSession>,
+    /// The latest joins of other devices, oldest first.
+    joins: VecDeque<(DeviceId, CallJoin)>,
+
     pub(super) own: Option<Session>,
     outbox: Outbox,
     /// Whether the device is connected, and has read its mailbox.
@@ -34,7 +39,16 @@ pub(crate) struct Machine {
 impl Machine {
     pub(crate) fn new(me: Participant) -> Self {
         let (heard, ended, paths) = (Beacons::new(), VecDeque::new(), Paths::default());
-        Self { me, heard, ended, own: None, outbox: Vec::new(), is_online: false, paths }
+        Self {
+            me,
+            heard,
+            ended,
+            joins: VecDeque::new(),
+            own: None,
+            outbox: Vec::new(),
+            is_online: false,
+            paths,
+        }
     }
 
     /// Checks that nothing is going on, so that neither time nor signals can change anything.
@@ -85,7 +99,17 @@ impl Machine {
         if in_call(&self.heard, chat, call).count() >= MAX_CALL_DEVICES {
             return Err(CallError::Full);
         }
-        self.begin(Session::new(chat, call, entry, false, now), now);
+        let mut session = Session::new(chat, call, entry, false, now);
+        // Offering at once saves one trip through both relays. Only a caller who still rings has a ticket that is known to be valid.
+        for heard in in_call(&self.heard, chat, call).filter(|heard| heard.beacon.rings) {
+            let sender = (heard.from.device, heard.beacon.session);
+            if let Some((_, join)) =
+                self.joins.iter().rfind(|(device, join)| (*device, join.session) == sender)
+            {
+                session.links.take_join(heard.from.clone(), join.clone());
+            }
+        }
+        self.begin(session, now);
         Ok(())
     }
 
@@ -96,7 +120,7 @@ impl Machine {
             Some(mut old) => old.end(CallEnd::Left, now, &mut self.outbox),
             None => {}
         }
-        self.paths.begin();
+        self.paths.begin(now);
         self.own = Some(session);
     }
 
@@ -157,6 +181,12 @@ impl Machine {
         match &input {
             Input::Beacon(beacon) if self.ended.contains(&beacon.session) => return,
             Input::Beacon(beacon) => self.hear(chat, &from, beacon, now),
+            Input::Join(_, join) => {
+                if self.joins.len() >= MAX_JOINS {
+                    self.joins.pop_front();
+                }
+                self.joins.push_back((from.device, join.clone()));
+            }
             Input::Leave(_, leave) => self.forget(chat, from.device, leave.session),
             _ => {}
         }
@@ -224,6 +254,15 @@ impl Machine {
         if let Some(own) = self.own.as_mut().filter(|own| own.is_active()) {
             let around = Around { me: &self.me, heard: &self.heard, now };
             own.advance(&around, self.is_online, &mut self.paths, &mut self.outbox);
+        } else if self.is_online {
+            let callers = self.heard.values().flat_map(BTreeMap::values).filter(|heard| heard.beacon.rings);
+            let mut callers = callers
+                .map(|heard| &heard.from)
+                .filter(|from| from.is_trusted && from.account != self.me.account)
+                .peekable();
+            if callers.peek().is_some() {
+                self.paths.prepare(callers.chain([&self.me]).map(|one| &one.home), now);
+            }
         }
     }
 

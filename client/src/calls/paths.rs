@@ -34,6 +34,9 @@ pub(crate) struct Paths {
     fetched: Option<Millis>,
     /// Whether the present session has had a ticket, which its links may be using.
     has_had_ticket: bool,
+    /// Whether the ticket and the URLs are for a session that has not begun.
+    is_ahead: bool,
+
     urls: BTreeMap<Domain, Vec<String>>,
     wanted: Wanted,
 }
@@ -52,10 +55,26 @@ impl Paths {
         self.urls.get(relay).map(Vec::as_slice)
     }
 
-    /// Prepares for a new session.
-    pub(super) fn begin(&mut self) {
-        self.has_had_ticket = false;
-        self.outdate();
+    /// Asks for what a session would need, so that the user does not wait for it after accepting a call.
+    pub(super) fn prepare<'a>(&mut self, relays: impl Iterator<Item = &'a Domain>, now: Millis) {
+        self.begin(now);
+        self.is_ahead = true;
+        self.need(relays, now);
+    }
+
+    /// Drops what earlier sessions have used, and keeps what was prepared.
+    pub(super) fn begin(&mut self, now: Millis) {
+        if !std::mem::take(&mut self.is_ahead) {
+            self.has_had_ticket = false;
+            self.outdate();
+        }
+        self.outdate_if_old(now);
+    }
+
+    fn outdate_if_old(&mut self, now: Millis) {
+        if self.fetched.is_some_and(|fetched| now >= fetched.after(REFRESH_MS)) {
+            self.outdate();
+        }
     }
 
     pub(super) fn outdate(&mut self) {
@@ -65,9 +84,7 @@ impl Paths {
 
     /// Asks for whatever is missing for links to these relays.
     pub(super) fn need<'a>(&mut self, relays: impl Iterator<Item = &'a Domain>, now: Millis) {
-        if self.fetched.is_some_and(|fetched| now >= fetched.after(REFRESH_MS)) {
-            self.outdate();
-        }
+        self.outdate_if_old(now);
         let relays = relays.filter(|relay| !self.urls.contains_key(relay)).cloned().collect();
         self.wanted = Wanted { ticket: !self.is_fresh(), replaces: !self.has_had_ticket, relays };
     }

@@ -103,7 +103,7 @@ impl Session {
             is_caller,
             merged: None,
             company: None,
-            next_join: if is_caller { NextJoin::None } else { NextJoin::AfterTicket },
+            next_join: NextJoin::AfterTicket,
             last_join: None,
             unlinked_since: None,
             repair_ms: REPAIR_MS[0],
@@ -202,6 +202,10 @@ impl Session {
     /// Makes up for the time without a connection to the relay.
     pub(super) fn resume(&mut self, now: Millis) {
         (self.beacon_due, self.repair_ms) = (now, REPAIR_MS[0]);
+        if self.is_calling() {
+            // Whoever accepts will use the ticket in the last join, which a restarted relay has forgotten.
+            self.join_soon(now);
+        }
     }
 
     pub(super) fn take(&mut self, around: &Around<'_>, from: Participant, input: Input, outbox: &mut Outbox) {
@@ -338,7 +342,9 @@ impl Session {
             NextJoin::AfterTicket if paths.is_fresh() => {
                 let join = CallJoin { merged: self.merged.take(), ..self.links.join(paths.ticket()) };
                 self.say(CallAction::Join(join), outbox);
-                (self.next_join, self.last_join, self.unlinked_since) = (NextJoin::None, Some(now), None);
+                // The join of a caller makes no link, and must not delay the one that follows crossed starts.
+                let sent = (!self.is_calling()).then_some(now);
+                (self.next_join, self.last_join, self.unlinked_since) = (NextJoin::None, sent, None);
             }
             _ => {}
         }

@@ -339,3 +339,34 @@ fn a_flood_of_joins_makes_few_links_and_delays_no_other_device() {
     network.pass(1_500);
     assert!(shown(&network, 1).is_some(), "the last join is lost");
 }
+
+#[test]
+fn a_contact_who_accepts_a_ringing_call_offers_without_waiting_for_anything() {
+    let mut network = Network::new(0, 3);
+    network.devices[0].me.is_trusted = true;
+    network.call(0);
+    network.pass(3_000);
+    network.call(1);
+    network.devices[1].machine.advance(network.now);
+    let (link, _) = network.devices[1].link(&network.devices[0]).expect("a link");
+    assert_eq!((link.offers, link.ice_servers.len()), (true, 2));
+    network.pass(5_000);
+    assert_eq!(network.devices[1].tickets, [true]);
+    assert_eq!(network.devices[0].link(&network.devices[1]).expect("a link").0.number, 1);
+    network.check_mesh(0);
+
+    // After the ringing, the ticket in the caller's join may have expired.
+    network.pass(70_000);
+    network.call(2);
+    network.pass(5_000);
+    assert!(network.devices[0].link(&network.devices[2]).expect("a link").0.offers);
+    network.check_mesh(0);
+}
+
+#[test]
+fn the_call_of_a_stranger_causes_no_request() {
+    let mut network = Network::new(0, 2);
+    network.call(0);
+    network.pass(3_000);
+    assert!(network.devices[1].tickets.is_empty());
+}
