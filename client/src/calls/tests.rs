@@ -296,7 +296,7 @@ fn a_session_ends_earlier_tickets_once_and_gets_a_new_one_every_minute() {
 #[test]
 fn a_session_ends_if_the_computer_sleeps_for_more_than_a_minute() {
     let (mut network, mut date) = (Network::new(0, 1), Millis(1_800_000_000_000));
-    let mut sleep = |network: &mut Network, ms| {
+    let mut sleep = |network: &mut Network, ms: u64| {
         network.pass(1_000);
         date = date.after(1_000 + ms);
         network.devices[0].machine.check_sleep(date, network.now);
