@@ -243,7 +243,9 @@ fn imported_calls_read_as_before_and_neither_ring_nor_count_as_new() {
         let before = notices(world, "bob").await;
         assert!(matches!(before[0], Some(ChatNotice::Call { video: true, seconds: Some(_), .. })));
 
-        // So the new device gets no history from the old one.
+        // Otherwise the new device would get the ringing call from her, or the history from the old device.
+        let start = world["alice"].history(&bob).await.pop().expect("her call");
+        world["alice"].client.delete_here(start.local).await.expect("a message");
         world.offline("bob").await;
         world.begin_recovery("phone", "bob", OldDevices::Keep).await;
         let imported = world["phone"].client.import("bob.jsonl".as_ref(), false).await;
@@ -258,6 +260,7 @@ fn imported_calls_read_as_before_and_neither_ring_nor_count_as_new() {
         world.say("phone", &alice, "hello again").await;
         pass(world, 20_000).await;
         assert_eq!(state(world, "phone").calls[0].state, CallState::Running);
+        assert_eq!(notices(world, "phone").await, before);
     });
 }
 

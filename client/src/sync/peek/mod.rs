@@ -209,7 +209,8 @@ impl Mailbox {
         look_ups::run(context, patience, |event| self.events.push((event, has_new_items))).await?;
         let (own, relay_time) = (context.owner.account.id(), context.relay.own_time().await);
         let mut events = current(context.vault.read().await?.db()?, &self.events, &own, relay_time)?;
-        Box::pin(ringing::confirm(context, &mut events)).await?;
+        let calls = events.iter_mut().map(|peeked| (&peeked.event, &mut peeked.call)).collect();
+        Box::pin(ringing::confirm(context, calls)).await?;
         Ok(Peeked {
             alias: context.owner.alias.clone(),
             events,

@@ -11,7 +11,6 @@ use posthouse_spec::{AccountId, CallId, Millis, RoomId};
 use reqwest::Method;
 use rusqlite::Connection;
 
-use super::PeekedEvent;
 use crate::calls::{RINGING_BEACON_MS, RINGING_MS};
 use crate::clock;
 use crate::context::Context;
@@ -70,8 +69,11 @@ impl Sign {
 }
 
 /// Waits for the beacons of the calls that have a [`state`], and removes the state of those that have none.
-pub(super) async fn confirm(context: &Context, events: &mut [PeekedEvent]) -> Result<(), ClientError> {
-    let mut doubtful: Vec<_> = events.iter_mut().filter(|peeked| peeked.call.is_some()).collect();
+pub(super) async fn confirm(
+    context: &Context,
+    mut doubtful: Vec<(&Event, &mut Option<CallState>)>,
+) -> Result<(), ClientError> {
+    doubtful.retain(|(_, call)| call.is_some());
     let mut first_answer: Option<Instant> = None;
     while !doubtful.is_empty() {
         let is_last = first_answer.is_some_and(|first| first.elapsed() >= BEACON_WAIT);
@@ -83,7 +85,7 @@ pub(super) async fn confirm(context: &Context, events: &mut [PeekedEvent]) -> Re
         for encoded in &ephemerals {
             let Ok(push) = encoded.read::<EphemeralPush>() else { continue };
             if let Some(sign) = Sign::read(&mut context.vault.read().await?, &push)? {
-                doubtful.retain(|peeked| !sign.confirms(&peeked.event));
+                doubtful.retain(|(start, _)| !sign.confirms(start));
             }
         }
         if is_last || doubtful.is_empty() {
@@ -91,8 +93,8 @@ pub(super) async fn confirm(context: &Context, events: &mut [PeekedEvent]) -> Re
         }
         sleep(PAUSE).await;
     }
-    for peeked in doubtful {
-        peeked.call = None;
+    for (_, call) in doubtful {
+        *call = None;
     }
     Ok(())
 }
