@@ -16,6 +16,8 @@ import {isConfirmed, openDialog} from '../../widgets/dialog.js';
 
 /** Time between two updates of the level, milliseconds. */
 const LEVEL_INTERVAL = 100;
+/** Time after which a forgotten test call ends, milliseconds. It would seem to fail once its ticket has expired. */
+const MAX_TIME = 5 * 60_000;
 
 /** Runs a test call in a dialog. Resolves when that has closed. */
 export async function runTestCall() {
@@ -28,8 +30,11 @@ export async function runTestCall() {
     ),
   ]);
   const unsubscribe = inCallChanged.subscribe(() => dialog.close());
+    const timer = setTimeout(() => dialog.close(), MAX_TIME);
   void test.start();
   await isConfirmed(dialog);
+  clearTimeout(timer);
+
   unsubscribe();
   test.close();
 }
