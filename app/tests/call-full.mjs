@@ -8,7 +8,7 @@
 import assert from 'node:assert/strict';
 import {setTimeout as sleep} from 'node:timers/promises';
 import {hears, opened, sees} from './call-probe.mjs';
-import {areOut, dial, enterAll, press} from './callers.mjs';
+import {areOut, dial, enterAll, press, screenOf} from './callers.mjs';
 import {Person, checkProblems, does, play, review} from './stage.mjs';
 
 const NAMES = ['Alice', 'Bob', 'Carol', 'Dave', 'Erin', 'Frank', 'Grace', 'Heidi', 'Ivan'];
@@ -59,6 +59,7 @@ await play(async (cast) => {
   }
   const numbersOf = (some) => some.map(({number}) => number);
   await hears(alice.page, numbersOf(peers));
+  await screenOf(alice).getByText('Several people cannot hear each other').waitFor();
   await review(alice.page, 'eight people');
 
   console.log('a ninth is refused');

@@ -141,6 +141,7 @@ export default {
   'call.accept.voice': 'Ohne Video',
   'call.alone': 'Warten auf andere…',
   'call.apart': '{one} und {other} können einander nicht hören.',
+  'call.apart.several': 'Mehrere Personen können einander nicht hören, darunter {who}.',
   'call.back': 'Zurückrufen',
   'call.behind': 'Diesem Gerät fehlt eine Änderung des Chats. Wer entfernt wurde, kann noch im Anruf sein.',
   'call.busy': 'Beenden Sie zuerst Ihren Anruf.',

@@ -137,6 +137,7 @@ export default {
   'call.accept.voice': 'Without video',
   'call.alone': 'Waiting for others…',
   'call.apart': '{one} and {other} cannot hear each other.',
+  'call.apart.several': 'Several people cannot hear each other, including {who}.',
   'call.back': 'Call back',
   'call.behind': 'This device is missing a change to the chat. Someone who was removed may still be in the call.',
   'call.busy': 'End your call first.',

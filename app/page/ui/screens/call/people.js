@@ -10,6 +10,9 @@ import {chats, isOnline, me} from '../../state/account.js';
 import {calls} from '../../state/calls.js';
 import {isAddress, nameText, plainName} from '../../state/names.js';
 
+/** Maximum number of pairs of people who are named because they cannot hear each other. */
+const MAX_PAIRS = 2;
+
 /**
  * A device in a call. `key` is that of its avatar, and `note` says what is wrong with it.
  * @typedef {object} Participant
@@ -89,7 +92,7 @@ export const problemsOf = ({unreachable}) =>
   );
 
 /**
- * Returns the warnings about a call as a whole.
+ * Returns the warnings about a call as a whole, the most serious first.
  * @param {CallSession} session
  */
 export function warningsOf(session) {
@@ -101,11 +104,22 @@ export function warningsOf(session) {
   };
   const pairs = troubles.apart.map((pair) => pair.map(nameOf)).filter((names) => names.every(Boolean));
   return [
-    ...problemsOf(session),
-    ...pairs.map(([one, other]) => t('call.apart', {one, other})),
     ...(troubles.isBehind ? [t('call.behind')] : []),
     ...(capture.tracks.microphone?.muted ? [t('call.microphone.paused')] : []),
+    ...problemsOf(session),
+    ...apartTexts(pairs),
   ];
+}
+
+/**
+ * Eight people make 21 pairs, whose lines would fill the screen. The usual cause is the network of one of them.
+ * @param {(string | undefined)[][]} pairs The names of those who cannot hear each other.
+ */
+function apartTexts(pairs) {
+  if (pairs.length <= MAX_PAIRS) return pairs.map(([one, other]) => t('call.apart', {one, other}));
+  const countOf = (/** @type {string | undefined} */ name) => pairs.filter((pair) => pair.includes(name)).length;
+  const [who] = pairs.flat().sort((one, other) => countOf(other) - countOf(one));
+  return [t('call.apart.several', {who})];
 }
 
 /**

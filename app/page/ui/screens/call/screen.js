@@ -65,6 +65,8 @@ export class CallScreen {
       ...warningsOf(session).map((text) => h('p', {}, text)),
       ...(screen ? [h('p.sharing', {}, t('call.screen.own'))] : []),
     ]);
+    // They may have to be scrolled.
+    this.#warnings.tabIndex = this.#warnings.childElementCount > 0 ? 0 : -1;
     this.#stage.render();
     for (const toggle of this.#toggles) toggle.render();
     this.#flip.hidden = !camera || !isTouch();

@@ -30,7 +30,7 @@ export async function runTestCall() {
     ),
   ]);
   const unsubscribe = inCallChanged.subscribe(() => dialog.close());
-    const timer = setTimeout(() => dialog.close(), MAX_TIME);
+  const timer = setTimeout(() => dialog.close(), MAX_TIME);
   void test.start();
   await isConfirmed(dialog);
   clearTimeout(timer);
