@@ -243,9 +243,10 @@ fn imported_calls_read_as_before_and_neither_ring_nor_count_as_new() {
         let before = notices(world, "bob").await;
         assert!(matches!(before[0], Some(ChatNotice::Call { video: true, seconds: Some(_), .. })));
 
-        // Otherwise the new device would get the ringing call from her, or the history from the old device.
-        let start = world["alice"].history(&bob).await.pop().expect("her call");
-        world["alice"].client.delete_here(start.local).await.expect("a message");
+        // Otherwise the new device would get the calls from her, or the history from the old device.
+        for start in world["alice"].history(&bob).await.into_iter().filter(Message::is_call) {
+            world["alice"].client.delete_here(start.local).await.expect("a message");
+        }
         world.offline("bob").await;
         world.begin_recovery("phone", "bob", OldDevices::Keep).await;
         let imported = world["phone"].client.import("bob.jsonl".as_ref(), false).await;
