@@ -101,7 +101,10 @@ fn apply(
     }
     let mut summary = line.record.summary.clone();
     let left_by = news.left_by.get(&line.caller).into_iter().copied().collect();
-    summary.add(CallSummary { given_up_by: [].into(), left_by, ..news });
+    // Only what decides the outcome is kept. Otherwise the caller's join would report a ringing call as missed.
+    let is_caller = line.caller == tx.owner.account.id();
+    let (own, others) = if is_caller { (Response::None, news.others) } else { (news.own, Response::None) };
+    summary.add(CallSummary { own, others, given_up_by: [].into(), left_by, ..news });
     if summary == line.record.summary {
         return Ok(None);
     }
