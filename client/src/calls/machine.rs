@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 use posthouse_spec::call::{CallAction, CallBeacon, CallJoin, CallSignal};
 use posthouse_spec::limits::MAX_CALL_DEVICES;
-use posthouse_spec::{CallId, CallSession, DeviceId, Millis};
+use posthouse_spec::{CallId, CallSession, DeviceId, Domain, Millis};
 
 use super::links::Local;
 use super::messages::{Beacons, Entry, Heard, Input, Outbox, Output, Participant, beacon_interval, in_call};
@@ -84,9 +84,18 @@ impl Machine {
         heard.chain(self.active().filter(|own| own.chat == chat).map(|own| own.call)).min()
     }
 
-    /// Begins a call whose start has been queued.
-    pub(crate) fn start(&mut self, chat: ConversationId, call: CallId, entry: Entry, now: Millis) {
-        self.begin(Session::new(chat, call, entry, true, now), now);
+    /// Begins a call whose start has been queued. `called` are the relays of those for whom it rings.
+    pub(crate) fn start(
+        &mut self,
+        chat: ConversationId,
+        call: CallId,
+        entry: Entry,
+        called: BTreeSet<Domain>,
+        now: Millis,
+    ) {
+        let mut session = Session::new(chat, call, entry, true, now);
+        session.called = called;
+        self.begin(session, now);
     }
 
     /// Enters a running call.

@@ -1,11 +1,11 @@
 //! One stay of this device in a call: when it sends joins and beacons, and when it ends.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use posthouse_spec::backoff::exponential;
 use posthouse_spec::call::{CallAction, CallBeacon, CallJoin, CallLeave, CallSignal};
 use posthouse_spec::limits::MAX_CALL_DEVICES;
-use posthouse_spec::{AccountId, CallId, CallSession, DeviceId, Millis};
+use posthouse_spec::{AccountId, CallId, CallSession, DeviceId, Domain, Millis};
 
 use super::links::Links;
 use super::messages::{Beacons, Entry, Heard, Input, Outbox, Output, Participant, beacon_interval, in_call};
@@ -65,7 +65,10 @@ pub(super) struct Session {
     /// The last sign from the program that handles the media.
     pub(super) kept: Millis,
     pub(super) beacon_due: Millis,
+    /// The relays whose URLs a caller fetches while it waits, so that it can answer an offer at once.
+    pub(super) called: BTreeSet<Domain>,
     began: Millis,
+
     /// How far the system's clock was last ahead of the machine's, milliseconds.
     clock_offset: Option<u64>,
     /// Whether this session has started `call`.
@@ -98,7 +101,9 @@ impl Session {
             end: None,
             kept: now,
             beacon_due: now,
+            called: BTreeSet::new(),
             began: now,
+
             clock_offset: None,
             is_caller,
             merged: None,
@@ -278,7 +283,7 @@ impl Session {
         self.repair(around);
         self.send_join(around.now, paths, outbox);
         let homes = self.peers(around.heard).into_values().chain([around.me]).map(|peer| &peer.home);
-        paths.need(homes, around.now);
+        paths.need(homes.chain(self.called.iter().filter(|_| self.is_calling())), around.now);
         if around.now >= self.beacon_due {
             let is_direct = matches!(self.chat, ConversationId::Peer(_));
             let rings = self.is_caller

@@ -85,11 +85,12 @@ impl Network {
 
     /// Presses the call button.
     fn call(&mut self, who: usize) -> bool {
+        let called = self.devices.iter().map(|device| device.me.home.clone()).collect();
         let Device { machine, is_private, .. } = &mut self.devices[who];
         let entry = Entry { session: CallSession::new(self.rng.random()), is_private: *is_private };
         match machine.running_in(CHAT) {
             Some(call) => return machine.join(call, entry, self.now).is_ok(),
-            None => machine.start(CHAT, CallId::new(self.rng.random()), entry, self.now),
+            None => machine.start(CHAT, CallId::new(self.rng.random()), entry, called, self.now),
         }
         true
     }
@@ -350,6 +351,8 @@ fn a_contact_who_accepts_a_ringing_call_offers_without_waiting_for_anything() {
     network.devices[1].machine.advance(network.now);
     let (link, _) = network.devices[1].link(&network.devices[0]).expect("a link");
     assert_eq!((link.offers, link.ice_servers.len()), (true, 2));
+    assert!(network.devices[0].machine.paths.urls(&network.devices[1].me.home).is_some(), "the answer waits");
+
     network.pass(5_000);
     assert_eq!(network.devices[1].tickets, [true]);
     assert_eq!(network.devices[0].link(&network.devices[1]).expect("a link").0.number, 1);

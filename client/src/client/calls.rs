@@ -101,9 +101,12 @@ impl<'a> Calls<'a> {
                 call: Some(CallRecord { id, video, summary: CallSummary::default() }),
                 ..Details::default()
             };
+            let called = access::called_relays(tx.vault.db()?, &chat)?;
             store_or_hold(&mut tx, &to, MessageBody { details, ..MessageBody::of(title(video)) })?;
             client.finish(tx).await?;
-            calls.change(|machine, now| machine.start(chat, id, entry, now)).ok_or(CallError::Offline)?;
+            calls
+                .change(|machine, now| machine.start(chat, id, entry, called, now))
+                .ok_or(CallError::Offline)?;
             Ok(entry.session)
         })
     }

@@ -157,14 +157,17 @@ async fn a_clock_that_is_four_minutes_off_changes_nothing() -> Result<()> {
         bob.set_variable("FAKETIME", offset);
         let mut listen = to.go_online().await?;
         let caller = from.call(to.alias()).await?;
-        let line = listen.next_of("message").await?;
+        until_ringing(&mut listen, &[from.alias()]).await?;
+        let history = to.ok(&["history", from.alias(), "--offline"]).await?;
+        let line =
+            history.iter().rfind(|line| line["notice"]["notice"] == "call").context("the call has a line")?;
         let [sent, received] =
             ["sent", "received"].map(|time| line[time].as_u64().context("a time is missing"));
         ensure!(
             to.alias() != bob.alias() || sent?.abs_diff(received?) > 2 * 60_000,
             "the clock is right: {line}"
         );
-        until_ringing(&mut listen, &[from.alias()]).await?;
+
         let rpc = caller.hang_up().await?;
         until_ringing(&mut listen, &[]).await?;
         listen.terminate().await?;

@@ -106,7 +106,7 @@ test('with one peer, an offer does not wait for slow candidates', async (context
   const {mesh, sent, pass} = stage(context);
   mesh.send({tracks: {microphone: null, camera: null, screen: null}, status: STATUS});
   mesh.follow([peer('bob', 1)]);
-  await pass(20);
+  await pass(1);
   assert.deepEqual(sent, [['describe', 1, 'offer']]);
 });
 

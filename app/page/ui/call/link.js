@@ -16,7 +16,7 @@ const CODECS = /^(audio\/opus|video\/vp8|video\/rtx)$/i;
  * Maximum time for which candidates are collected before they are sent, milliseconds. Each side's wait delays the
  * sound, but in a group every device has to receive the signals of every link.
  */
-const GATHERING_TIME = {pair: 20, group: 500};
+const GATHERING_TIME = {pair: 0, group: 500};
 /** Maximum time from the creation of a link until it is connected, milliseconds. */
 const CONNECT_TIMEOUT = 12_000;
 /** Time that a disconnected link gets to recover by itself, milliseconds. */

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use posthouse_spec::limits::MAX_CALL_DEVICES;
 use posthouse_spec::policy::Member;
 use posthouse_spec::room::RoomKind;
-use posthouse_spec::{AccountId, CallId, DeviceId, Millis, RoomId};
+use posthouse_spec::{AccountId, CallId, DeviceId, Domain, Millis, RoomId};
 use rusqlite::Connection;
 
 use crate::calls::{ChatFacts, LineFacts, Participant};
@@ -32,6 +32,14 @@ const MAX_RINGING_MS: u64 = 70_000;
 /// Checks whether a room is small enough for its calls to ring.
 pub(crate) fn rings(db: &Connection, room: &RoomId) -> Result<bool, VaultError> {
     Ok(members::count_accounts(db, room)? <= MAX_CALL_DEVICES as u64)
+}
+
+/// Returns the relays of those for whom a new call in a conversation rings.
+pub(crate) fn called_relays(db: &Connection, chat: &ConversationId) -> Result<BTreeSet<Domain>, VaultError> {
+    match room_of(db, chat)? {
+        Some(row) if rings(db, &row.room)? => members::relays(db, &row.room),
+        _ => Ok(BTreeSet::new()),
+    }
 }
 
 /// Returns the room to which this device sends its signals.

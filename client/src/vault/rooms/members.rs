@@ -124,6 +124,11 @@ pub(crate) fn count_accounts(db: &Connection, room: &RoomId) -> Result<u64, Vaul
     db.one(query, params![room.as_bytes()], |row| number(row, "accounts"))
 }
 
+/// Returns the relays of a room's members.
+pub(crate) fn relays(db: &Connection, room: &RoomId) -> Result<BTreeSet<Domain>, VaultError> {
+    db.collect("SELECT home FROM members WHERE room = ?", params![room.as_bytes()], |row| name(row, "home"))
+}
+
 /// Returns the relays of the people who have a message.
 pub(crate) fn relays_with(db: &Connection, local: u64) -> Result<BTreeSet<Domain>, VaultError> {
     db.collect(
