@@ -106,8 +106,23 @@ test('with one peer, an offer does not wait for slow candidates', async (context
   const {mesh, sent, pass} = stage(context);
   mesh.send({tracks: {microphone: null, camera: null, screen: null}, status: STATUS});
   mesh.follow([peer('bob', 1)]);
-  await pass(1);
+  await pass(20);
   assert.deepEqual(sent, [['describe', 1, 'offer']]);
+});
+
+test('with one peer, the candidates that a direct path needs are sent at once', async (context) => {
+  const {mesh, connections, sent, pass} = stage(context);
+  mesh.send({tracks: {microphone: null, camera: null, screen: null}, status: STATUS});
+  mesh.follow([peer('bob', 1)]);
+  await pass();
+  for (const [type, tcpType] of [['host'], ['host', 'active'], ['srflx'], ['relay']])
+    connections[0].onicecandidate({candidate: {candidate: type, type, tcpType}});
+  assert.deepEqual(sent.splice(0), [
+    ['describe', 1, 'offer'],
+    ['addCandidates', 1, ['srflx']],
+  ]);
+  await pass(20);
+  assert.deepEqual(sent, [['addCandidates', 1, ['relay']]]);
 });
 
 test('a description and each candidate are applied once, in whichever snapshots they come', async (context) => {

@@ -16,7 +16,7 @@ const CODECS = /^(audio\/opus|video\/vp8|video\/rtx)$/i;
  * Maximum time for which candidates are collected before they are sent, milliseconds. Each side's wait delays the
  * sound, but in a group every device has to receive the signals of every link.
  */
-const GATHERING_TIME = {pair: 0, group: 500};
+const GATHERING_TIME = {pair: 20, group: 500};
 /** Maximum time from the creation of a link until it is connected, milliseconds. */
 const CONNECT_TIMEOUT = 12_000;
 /** Time that a disconnected link gets to recover by itself, milliseconds. */
@@ -99,6 +99,10 @@ export class Link {
 
   get isConnected() {
     return this.#connection?.connectionState === 'connected';
+  }
+
+  get #isPair() {
+    return this.#outgoing?.peers === 1;
   }
 
   /**
@@ -235,14 +239,16 @@ export class Link {
   /** @param {RTCIceCandidate | null} candidate It is `null` after the last one. */
   #onCandidate(candidate) {
     if (!candidate) return this.#sendNow();
-    if (!this.#isDescribed || !candidate.candidate) return;
-    this.#lateCandidates.push(candidate.candidate);
-    this.#sendSoon();
+    // Nothing can connect to an active TCP candidate, so it is not worth a signal.
+    if (!candidate.candidate || candidate.tcpType === 'active') return;
+    if (this.#isDescribed) this.#lateCandidates.push(candidate.candidate);
+    // Most calls between two people wait for the description, and then for the address behind the router.
+    if (this.#isPair && (!this.#isDescribed || candidate.type === 'srflx')) this.#sendNow();
+    else this.#sendSoon();
   }
 
   #sendSoon() {
-    const delay = this.#outgoing?.peers === 1 ? GATHERING_TIME.pair : GATHERING_TIME.group;
-    this.#gathering ??= setTimeout(() => this.#sendNow(), delay);
+    this.#gathering ??= setTimeout(() => this.#sendNow(), GATHERING_TIME[this.#isPair ? 'pair' : 'group']);
   }
 
   /** Sends the description, which contains all candidates so far, or else those that were found since. */

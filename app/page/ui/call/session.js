@@ -10,7 +10,7 @@ import {t} from '../i18n/texts.js';
 import {Signal} from '../lib/signal.js';
 import {keepAwake} from '../lib/wake-lock.js';
 import {readCallSettings} from '../state/call-settings.js';
-import {calls, callsChanged} from '../state/calls.js';
+import {calls, ownCallChanged} from '../state/calls.js';
 import {attempt, toast} from '../widgets/toast.js';
 import {Capture} from './capture.js';
 import {Mesh} from './mesh.js';
@@ -107,7 +107,7 @@ export class CallSession {
     this.#cleanups = [
       () => listening.abort(),
       keepAwake(),
-      callsChanged.subscribe(() => this.#follow()),
+      ownCallChanged.subscribe(() => this.#follow()),
       this.capture.changed.subscribe(() => this.#send()),
       this.capture.lost.subscribe((source) => this.#onLost(source)),
       every(KEEP_INTERVAL, () => this.#keep()),

@@ -16,7 +16,10 @@ import {Signal} from '../lib/signal.js';
  * @type {Snapshot}
  */
 export const calls = {calls: [], own: null, names: {}};
+/** Fires when the running calls or the names change. */
 export const callsChanged = new Signal();
+/** Fires for each snapshot. Every ICE candidate causes one, which must not redraw the chats. */
+export const ownCallChanged = new Signal();
 /** Fires when this page enters or leaves a call. */
 export const inCallChanged = new Signal();
 
@@ -79,6 +82,8 @@ async function load() {
 
 /** @param {Snapshot} snapshot */
 function take({calls: running, own, names}) {
+  const isNew = JSON.stringify([running, names]) !== JSON.stringify([calls.calls, calls.names]);
   Object.assign(calls, {calls: running, own, names});
-  callsChanged.emit();
+  ownCallChanged.emit();
+  if (isNew) callsChanged.emit();
 }
