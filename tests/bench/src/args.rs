@@ -283,6 +283,7 @@ impl Scenario {
                 "sound_ratio_to_bare",
                 "relayed_accept_to_sound_ms",
                 "relayed_sound_ratio_to_bare",
+                "sound_again_ms",
             ],
             Self::Compare => &[
                 "delivered_per_s",
