@@ -326,6 +326,8 @@ await play(async (cast) => {
   await people(alice, bob, carol);
   await network(alice, bob);
   await step('locking the app ends the call', async () => {
+    // Her relay was killed, and each client waits for a random time before it connects again.
+    await carol.page.locator('.offline').waitFor({state: 'hidden'});
     await connect(carol, alice);
     const lock = async () => void (await import('/bundle.js')).load('/state/accounts.js').lockAccounts();
     await Promise.all([carol.page.evaluate(lock), isTold(alice, 'The call has ended')]);
