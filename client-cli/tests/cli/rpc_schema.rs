@@ -294,13 +294,30 @@ async fn calls(alice: &mut Checked, bob: &mut Checked) -> Result<()> {
     let session = alice.call("call_start", json!({ "with": BOB, "video": true })).await?["session"].take();
     let id = bob.until("call_list", json!({}), "/calls/0/id").await?;
     bob.call("call_join", json!({ "id": id, "private": true })).await?;
-    let link = alice.until("call_list", json!({}), "/own/peers/0/link/number").await?;
     alice.call("call_keep", json!({ "session": session })).await?;
-    alice.call("call_describe", json!({ "session": session, "link": link, "description": "v=0" })).await?;
-    alice
-        .call("call_candidates", json!({ "session": session, "link": link, "candidates": ["candidate:1"] }))
-        .await?;
-    ensure!(bob.until("call_list", json!({}), "/own/peers/0/link/candidates/0").await? == "candidate:1");
+    // Which side offers depends on whether Alice's join has reached Bob in time, so each describes whatever link it gets.
+    let mut described = [Value::Null, Value::Null];
+    let link = until("a link with candidates", async || {
+        for (side, last) in [&mut *alice, &mut *bob].into_iter().zip(&mut described) {
+            let own = side.call("call_list", json!({})).await?["own"].take();
+            let (session, link) = (&own["session"], &own["peers"][0]["link"]);
+            if link["candidates"][0].is_string() {
+                return Ok(Some(link["number"].clone()));
+            }
+            if !link.is_null() && link["number"] != *last {
+                last.clone_from(&link["number"]);
+                side.call("call_describe", json!({ "session": session, "link": last, "description": "v=0" }))
+                    .await?;
+                side.call(
+                    "call_candidates",
+                    json!({ "session": session, "link": last, "candidates": ["candidate:1"] }),
+                )
+                .await?;
+            }
+        }
+        Ok(None)
+    })
+    .await?;
     bob.call("call_decline", json!({ "id": id })).await?;
     alice.call("call_reconnect", json!({ "session": session, "link": link, "has_connected": true })).await?;
     alice.call("call_leave", json!({ "session": session })).await.map(drop)
