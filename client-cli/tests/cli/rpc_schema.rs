@@ -301,7 +301,7 @@ async fn calls(alice: &mut Checked, bob: &mut Checked) -> Result<()> {
         for (side, last) in [&mut *alice, &mut *bob].into_iter().zip(&mut described) {
             let own = side.call("call_list", json!({})).await?["own"].take();
             let (session, link) = (&own["session"], &own["peers"][0]["link"]);
-            if link["candidates"][0].is_string() {
+            if link["candidates"][0] == "candidate:1" {
                 return Ok(Some(link["number"].clone()));
             }
             if !link.is_null() && link["number"] != *last {
