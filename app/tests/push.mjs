@@ -78,6 +78,15 @@ function lockWhileShowing() {
   };
 }
 
+/** Runs in a service worker. A phone keeps its notifications, but Chromium on a desktop closes them after a while. */
+function keepNotifications() {
+  const {prototype} = ServiceWorkerRegistration;
+  self.showBriefly ??= prototype.showNotification;
+  prototype.showNotification = function (title, options) {
+    return self.showBriefly.call(this, title, {...options, requireInteraction: true});
+  };
+}
+
 /** The subscription of one account on a phone. */
 class Subscriber {
   constructor(phone, fields) {
@@ -123,7 +132,9 @@ class Subscriber {
   /** Gives the service worker a push message. Resolves with the figures of its peek, once it has answered. */
   async push() {
     const worker = await this.worker();
-    await worker.evaluate(() => performance.clearMeasures());
+        await worker.evaluate(() => performance.clearMeasures());
+    await worker.evaluate(keepNotifications);
+
     await this.deliver();
     const figures = () =>
       performance.getEntriesByName('peek').map(({detail, duration}) => ({...detail, ms: Math.round(duration)}))[0];
