@@ -132,7 +132,7 @@ class Subscriber {
   /** Gives the service worker a push message. Resolves with the figures of its peek, once it has answered. */
   async push() {
     const worker = await this.worker();
-        await worker.evaluate(() => performance.clearMeasures());
+    await worker.evaluate(() => performance.clearMeasures());
     await worker.evaluate(keepNotifications);
 
     await this.deliver();
