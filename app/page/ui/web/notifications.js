@@ -47,7 +47,7 @@ export function showNotifications() {
   addEventListener('pagehide', () => ringing.forEach((notification) => notification.close()));
 
   notified.subscribe((notice) => {
-    if (notice.kind === 'ring-ended') closeWhere(({chat, rings}) => rings && chat === notice.chat, notice.profile);
+    if (notice.kind === 'ring-ended') stopRinging(notice);
     else if (!isQuiet(quietHours(), new Date())) inTurn(() => show(notice));
   });
   accountsChanged.subscribe(showBadge);
@@ -73,6 +73,13 @@ async function show({profile, kind, chat, title, text}) {
 
   ringing.delete(tag);
   if (rings) for (const shown of await registration.getNotifications({tag})) ringing.set(tag, shown);
+}
+
+/** @param {Notice} notice */
+function stopRinging({profile, chat}) {
+  closeWhere((data) => data.rings && data.chat === chat, profile);
+  // Closing it again could close a later notification with the same tag.
+  inTurn(async () => void ringing.delete(`${profile}/${chat}`));
 }
 
 function showBadge() {
