@@ -57,20 +57,16 @@ impl RelayProcess {
         Ok(fs::read(self.log())?.len())
     }
 
-    /// Checks that a line of the log after the offset `from` contains all `parts`.
+    /// Returns whether a line of the log after the offset `from` contains all `parts`. The relay
+    /// writes its log in the background, so a line can appear after the effect that it describes.
+    /// To require a line, use [`Self::until_logged`].
     ///
     /// # Errors
-    /// No such line exists.
-    pub fn expect_logged(&self, from: usize, parts: &[&str]) -> Result<()> {
+    /// The log cannot be read.
+    pub fn has_logged(&self, from: usize, parts: &[&str]) -> Result<bool> {
         let log = fs::read(self.log())?;
         let log = String::from_utf8_lossy(log.get(from..).unwrap_or_default());
-        ensure!(
-            log.lines().any(|line| parts.iter().all(|part| line.contains(part))),
-            "no line in the log of {} contains all of {parts:?}; the log ends:\n{}",
-            self.domain(),
-            tail(&self.log())
-        );
-        Ok(())
+        Ok(log.lines().any(|line| parts.iter().all(|part| line.contains(part))))
     }
 
     /// Waits until a line of the log after the offset `from` contains all `parts`.
@@ -80,13 +76,16 @@ impl RelayProcess {
     pub async fn until_logged(&self, from: usize, parts: &[&str]) -> Result<()> {
         let mut looks = tokio::time::interval(LOOK);
         let waiting = async {
-            while self.expect_logged(from, parts).is_err() {
+            while !self.has_logged(from, parts).unwrap_or(false) {
                 looks.tick().await;
             }
         };
-        match within("a line of the log", waiting).await {
-            Ok(()) => Ok(()),
-            Err(_) => self.expect_logged(from, parts),
-        }
+        ensure!(
+            within("a line of the log", waiting).await.is_ok() || self.has_logged(from, parts)?,
+            "no line in the log of {} contains all of {parts:?}; the log ends:\n{}",
+            self.domain(),
+            tail(&self.log())
+        );
+        Ok(())
     }
 }

@@ -191,7 +191,7 @@ async fn a_thief_with_all_old_keys_has_nothing() -> Result<()> {
     b.client_proxy().restore();
     let tries_again = async || {
         b.admin_output(&["peers", "doctor", "a.localhost"]).await?;
-        Ok(a.expect_logged(from, &["manifest-chain", "root-changed"]).ok())
+        Ok(a.has_logged(from, &["manifest-chain", "root-changed"])?.then_some(()))
     };
     until("the refusal of the old root key", tries_again).await.with_context(|| tail(&a.log()))?;
     // The real relay returns, and receives the message that was meant for it.

@@ -231,8 +231,8 @@ async fn a_full_holder_says_so_and_the_outbox_keeps_the_rest() -> Result<()> {
     scenario.relay(SENDER).until_metric(NOT_LEFT, HOLDER, |refused| refused >= 1.0).await?;
     let left = scenario.relay(SENDER).metric(LEFT, HOLDER).await?;
     ensure!((1.0..40.0).contains(&left), "the holder took {left} of 40 mailbags");
-    scenario.relay(SENDER).expect_logged(0, &["did not accept a mailbag", HOLDER, "holder-full"])?;
-    scenario.relay(HOLDER).expect_logged(0, &["not held", SENDER, "holder-full"])?;
+    scenario.relay(SENDER).until_logged(0, &["did not accept a mailbag", HOLDER, "holder-full"]).await?;
+    scenario.relay(HOLDER).until_logged(0, &["not held", SENDER, "holder-full"]).await?;
 
     scenario.relay(RECEIVER).start().await?;
     scenario.bob_has_exactly(&texts).await
@@ -254,7 +254,8 @@ async fn a_bag_that_was_altered_is_refused_by_name_and_in_nobodys_way() -> Resul
     scenario.relay(RECEIVER).until_metric(REFUSED, "mailbag-seal", |refused| refused >= 1.0).await?;
     scenario
         .relay(RECEIVER)
-        .expect_logged(0, &["a mailbag cannot be decrypted", SENDER, HOLDER, "mailbag-seal"])?;
+        .until_logged(0, &["a mailbag cannot be decrypted", SENDER, HOLDER, "mailbag-seal"])
+        .await?;
     // The sender's relay still has the messages.
     scenario.bob_has_exactly(&texts).await?;
     // The receiver must not delete the mailbag, because it could also fail to decrypt it only

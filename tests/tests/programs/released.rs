@@ -143,11 +143,7 @@ pub(super) async fn group_goes_on(server: Option<&PostgresServer>, system: Syste
 
     for relay in network.relays() {
         ensure!(relay.metric("posthouse_lane_restores_total", "").await? == 0.0);
-        ensure!(
-            relay.expect_logged(0, &["restored"]).is_err(),
-            "{} takes the move for a restore",
-            relay.domain()
-        );
+        ensure!(!relay.has_logged(0, &["restored"])?, "{} takes the move for a restore", relay.domain());
     }
 
     // This restores the backup into a temporary vault. `backup restore` would need the 24 words, which were not kept.

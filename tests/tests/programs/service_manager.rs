@@ -32,7 +32,7 @@ async fn systemd_hears_that_the_relay_is_ready_works_and_stops() -> Result<()> {
         let from = relay.log_length()?;
         disk.fill()?;
         until("the relay to notice the full disk", async || {
-            let is_noticed = relay.expect_logged(from, &["data is full"]).is_ok();
+            let is_noticed = relay.has_logged(from, &["data is full"])?;
             while socket.try_recv(&mut [0; 256]).is_ok() {}
             Ok(is_noticed.then_some(()))
         })
