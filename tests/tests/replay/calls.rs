@@ -375,6 +375,24 @@ fn a_peek_finds_a_call_ringing_only_while_a_running_device_would_ring() {
 }
 
 #[test]
+fn a_call_that_is_answered_while_a_peek_waits_for_a_beacon_is_not_missed() {
+    story(async |world| {
+        let (_, bob) = two_people(world).await;
+        let _pushes = close_phone(world).await;
+        call(world, "alice", &bob).await;
+        // So no beacon comes between the beginning of the peek and the answer.
+        world.offline("alice").await;
+        let (desk, id) = (world["bob"].client.clone(), state(world, "bob").calls[0].id);
+        let answer = async {
+            tokio::time::sleep(Duration::from_secs(2)).await;
+            desk.calls().join(id, CallOptions::default()).expect("it still rings");
+        };
+        let (peeked, ()) = futures::future::join(peek(world), answer).await;
+        assert_eq!(peeked, Some((None, CallOutcome::Answered)));
+    });
+}
+
+#[test]
 fn a_peek_finds_a_delayed_call_missed_even_if_its_caller_is_calling_again() {
     story(async |world| {
         let (alice, bob) = two_people(world).await;

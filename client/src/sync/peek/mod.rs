@@ -90,6 +90,16 @@ pub struct PeekedEvent {
     pub call: Option<CallState>,
 }
 
+impl PeekedEvent {
+    /// Returns the message, if it has started a call that seems to be on.
+    fn start(&self) -> Option<&Message> {
+        match &self.event {
+            Event::Message(message) if self.call.is_some() => Some(message.as_ref()),
+            _ => None,
+        }
+    }
+}
+
 /// The fetched items, and what has come of them so far.
 struct Mailbox {
     items: Vec<Push>,
@@ -151,9 +161,8 @@ async fn open(profile: &Profile, unlock: &Unlock) -> Result<Context, ClientError
     Ok(context)
 }
 
-async fn fetch(context: &Context, shown: PeekPosition) -> Result<Mailbox, ClientError> {
-    let stored = owner::positions(context.vault.read().await?.db()?)?.cursor.0;
-    let path = format!("/v1/mailbox?after={stored}");
+async fn items_after(context: &Context, after: u64) -> Result<Vec<Push>, ClientError> {
+    let path = format!("/v1/mailbox?after={after}");
     let MailboxResponse { items, colleagues } =
         context.relay.ask(&context.owner, DOING, Method::GET, &path, None::<&()>).await?;
     *context.signals.colleagues.lock() = colleagues;
@@ -163,7 +172,21 @@ async fn fetch(context: &Context, shown: PeekPosition) -> Result<Mailbox, Client
             Octets::new(waiting.item.0).map_err(|fault| context.relay.wrong(DOING, &fault.to_string()));
         item.map(|item| Push { seq: MailboxSeq(waiting.seq), item })
     });
-    let items = pushes.collect::<Result<Vec<Push>, ClientError>>()?;
+    pushes.collect()
+}
+
+/// Processes an item in a transaction of its own, so that a failed read repeats only that item.
+async fn process(context: &Context, push: &Push) -> Result<Vec<Event>, ClientError> {
+    let mut tx = ClientTx::begin(context).await?;
+    take_one(&mut tx, push)?;
+    owner::set_cursor(tx.vault.db()?, push.seq)?;
+    let (events, _) = tx.commit().await?;
+    Ok(events)
+}
+
+async fn fetch(context: &Context, shown: PeekPosition) -> Result<Mailbox, ClientError> {
+    let stored = owner::positions(context.vault.read().await?.db()?)?.cursor.0;
+    let items = items_after(context, stored).await?;
     let position = items.last().map(PeekPosition::of).unwrap_or_default();
     let is_waiting = items.iter().any(|push| push.seq.0 == shown.last && PeekPosition::of(push) == shown);
     let seen = if is_waiting { shown.last } else { stored };
@@ -197,11 +220,7 @@ impl Mailbox {
                 look_ups::run(context, patience, |event| self.events.push((event, false))).await?;
                 self.has_seen_senders = true;
             }
-            // Each item has its own transaction, so that a failed read repeats only that item.
-            let mut tx = ClientTx::begin(context).await?;
-            take_one(&mut tx, push)?;
-            owner::set_cursor(tx.vault.db()?, push.seq)?;
-            let (events, _) = tx.commit().await?;
+            let events = process(context, push).await?;
             self.events.extend(events.into_iter().map(|event| (event, is_new)));
             cursor = push.seq;
         }
@@ -209,8 +228,21 @@ impl Mailbox {
         look_ups::run(context, patience, |event| self.events.push((event, has_new_items))).await?;
         let (own, relay_time) = (context.owner.account.id(), context.relay.own_time().await);
         let mut events = current(context.vault.read().await?.db()?, &self.events, &own, relay_time)?;
-        let calls = events.iter_mut().map(|peeked| (&peeked.event, &mut peeked.call)).collect();
-        Box::pin(ringing::confirm(context, calls)).await?;
+        let starts = events.iter().filter_map(PeekedEvent::start).collect();
+        let silent = Box::pin(ringing::silent(context, starts)).await?;
+        if !silent.is_empty() {
+            // The ringing also ends if another device answers during the wait, and that is no missed call. Whatever else has arrived is
+            // left to the next peek, because the position stays.
+            for push in Box::pin(items_after(context, cursor.0.max(self.position.last))).await? {
+                process(context, &push).await?;
+            }
+            events = current(context.vault.read().await?.db()?, &self.events, &own, relay_time)?;
+            for peeked in &mut events {
+                if peeked.start().is_some_and(|start| silent.contains(&start.local)) {
+                    peeked.call = None;
+                }
+            }
+        }
         Ok(Peeked {
             alias: context.owner.alias.clone(),
             events,

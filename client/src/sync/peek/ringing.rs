@@ -1,6 +1,7 @@
 //! Whether a call is still on. The age of its start and the signals in the mailbox rule out most calls. The others need a beacon, as in a
 //! running app, because the start may have waited at another relay, or the caller's app may have crashed.
 
+use std::collections::BTreeSet;
 use std::time::Duration;
 
 use posthouse_runtime::time::{Instant, sleep};
@@ -16,7 +17,6 @@ use crate::clock;
 use crate::context::Context;
 use crate::error::{ClientError, VaultError};
 use crate::model::call::CallState;
-use crate::model::event::Event;
 use crate::model::message::Message;
 use crate::model::moving::ChatNotice;
 use crate::rooms::calls::access;
@@ -55,9 +55,8 @@ impl Sign {
         })
     }
 
-    /// Checks whether the call that an event has started counts as on. In doubt it does, because the app stops following a missed call.
-    fn confirms(&self, event: &Event) -> bool {
-        let Event::Message(start) = event else { return false };
+    /// Checks whether the call that a message has started counts as on. In doubt it does, because the app stops following a missed call.
+    fn confirms(&self, start: &Message) -> bool {
         match (self, &start.notice) {
             (Self::Rings(caller, call), Some(ChatNotice::Call { id, .. })) => {
                 start.account == Some(*caller) && id == call
@@ -68,12 +67,8 @@ impl Sign {
     }
 }
 
-/// Waits for the beacons of the calls that have a [`state`], and removes the state of those that have none.
-pub(super) async fn confirm(
-    context: &Context,
-    mut doubtful: Vec<(&Event, &mut Option<CallState>)>,
-) -> Result<(), ClientError> {
-    doubtful.retain(|(_, call)| call.is_some());
+/// Waits for the beacons of the calls that these messages have started. Returns the local numbers of those that have none.
+pub(super) async fn silent(context: &Context, mut doubtful: Vec<&Message>) -> Result<BTreeSet<u64>, ClientError> {
     let mut first_answer: Option<Instant> = None;
     while !doubtful.is_empty() {
         let is_last = first_answer.is_some_and(|first| first.elapsed() >= BEACON_WAIT);
@@ -85,7 +80,7 @@ pub(super) async fn confirm(
         for encoded in &ephemerals {
             let Ok(push) = encoded.read::<EphemeralPush>() else { continue };
             if let Some(sign) = Sign::read(&mut context.vault.read().await?, &push)? {
-                doubtful.retain(|(start, _)| !sign.confirms(start));
+                doubtful.retain(|start| !sign.confirms(start));
             }
         }
         if is_last || doubtful.is_empty() {
@@ -93,10 +88,7 @@ pub(super) async fn confirm(
         }
         sleep(PAUSE).await;
     }
-    for (_, call) in doubtful {
-        *call = None;
-    }
-    Ok(())
+    Ok(doubtful.iter().map(|start| start.local).collect())
 }
 
 /// Returns the state of the call that a message has started, unless it is known to be over or this account has responded.
