@@ -28,7 +28,6 @@ pub(crate) struct Machine {
     ended: VecDeque<CallSession>,
     /// The latest joins of other devices, oldest first.
     joins: VecDeque<(DeviceId, CallJoin)>,
-
     pub(super) own: Option<Session>,
     outbox: Outbox,
     /// Whether the device is connected, and has read its mailbox.
@@ -131,6 +130,12 @@ impl Machine {
         }
         self.paths.begin(now);
         self.own = Some(session);
+    }
+
+    /// Returns whether the ticket of a test call is to end the earlier ones, and must then be given to [`Paths::set_ticket`]. Otherwise
+    /// the ticket that is fetched while a call rings would do that, and break off the test.
+    pub(crate) fn begin_test(&mut self, now: Millis) -> bool {
+        !self.is_in_call() && self.paths.look_ahead(now)
     }
 
     /// Declines a running call that this device has not joined.

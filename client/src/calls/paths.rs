@@ -36,7 +36,6 @@ pub(crate) struct Paths {
     has_had_ticket: bool,
     /// Whether the ticket and the URLs are for a session that has not begun.
     is_ahead: bool,
-
     urls: BTreeMap<Domain, Vec<String>>,
     wanted: Wanted,
 }
@@ -57,9 +56,15 @@ impl Paths {
 
     /// Asks for what a session would need, so that the user does not wait for it after accepting a call.
     pub(super) fn prepare<'a>(&mut self, relays: impl Iterator<Item = &'a Domain>, now: Millis) {
+        self.look_ahead(now);
+        self.need(relays, now);
+    }
+
+    /// Lets the next ticket count for the next session. Returns whether it is to end the earlier ones.
+    pub(super) fn look_ahead(&mut self, now: Millis) -> bool {
         self.begin(now);
         self.is_ahead = true;
-        self.need(relays, now);
+        !self.has_had_ticket
     }
 
     /// Drops what earlier sessions have used, and keeps what was prepared.

@@ -68,7 +68,6 @@ pub(super) struct Session {
     /// The relays whose URLs a caller fetches while it waits, so that it can answer an offer at once.
     pub(super) called: BTreeSet<Domain>,
     began: Millis,
-
     /// How far the system's clock was last ahead of the machine's, milliseconds.
     clock_offset: Option<u64>,
     /// Whether this session has started `call`.
@@ -103,7 +102,6 @@ impl Session {
             beacon_due: now,
             called: BTreeSet::new(),
             began: now,
-
             clock_offset: None,
             is_caller,
             merged: None,

@@ -367,6 +367,27 @@ fn a_contact_who_accepts_a_ringing_call_offers_without_waiting_for_anything() {
 }
 
 #[test]
+fn a_ringing_call_does_not_end_the_ticket_of_a_test_call_and_a_test_call_ends_none_of_a_session() {
+    let mut network = Network::new(0, 2);
+    network.devices[0].me.is_trusted = true;
+    let machine = &mut network.devices[1].machine;
+    assert!(machine.begin_test(network.now));
+    let ticket = TurnTicket { name: Text::clipped("test"), password: Text::clipped("secret") };
+    machine.paths.set_ticket(Some(ticket), network.now);
+    network.pass(61_000);
+    network.call(0);
+    network.pass(3_000);
+    assert_eq!(network.devices[1].tickets, [false]);
+
+    network.call(1);
+    assert!(!network.devices[1].machine.begin_test(network.now));
+    network.pass(5_000);
+    network.check_mesh(0);
+    network.devices[1].machine.leave(None, CallEnd::Left, network.now);
+    assert!(network.devices[1].machine.begin_test(network.now));
+}
+
+#[test]
 fn the_call_of_a_stranger_causes_no_request() {
     let mut network = Network::new(0, 2);
     network.call(0);

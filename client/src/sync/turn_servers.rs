@@ -42,7 +42,15 @@ pub(super) async fn provide(context: &Context, stepped: &Notify) {
 
 /// Returns the TURN server of the user's relay with a new ticket, if it has one.
 pub(crate) async fn own_server(context: &Context) -> Option<IceServer> {
-    let (ticket, urls) = join(ticket(context, false), urls(context, &context.owner.alias.domain)).await;
+    let replaces = context.calls.with(|machine, now| machine.begin_test(now)) == Some(true);
+    let fetch_ticket = async {
+        let ticket = ticket(context, replaces).await;
+        if replaces && ticket.is_some() {
+            context.calls.change(|machine, now| machine.paths.set_ticket(ticket.clone(), now));
+        }
+        ticket
+    };
+    let (ticket, urls) = join(fetch_ticket, urls(context, &context.owner.alias.domain)).await;
     ice_server(&urls, ticket.as_ref())
 }
 
