@@ -3,7 +3,7 @@
 /** @import {Notice} from '../api/connection.js' */
 /** @import {Shell} from '../screens/shell.js' */
 
-import {notified, on, session} from '../api/connection.js';
+import {connectionClosed, notified, on, restarted, session} from '../api/connection.js';
 import {t} from '../i18n/texts.js';
 import {ownRegistrations, siteUrl} from '../lib/site.js';
 import {chats} from '../state/account.js';
@@ -44,8 +44,9 @@ function inTurn(change) {
 /** Shows the notifications and the badge of all accounts. */
 export function showNotifications() {
   // Only this page would withdraw them, and it has no time to look them up when it goes away.
-  addEventListener('pagehide', () => ringing.forEach((notification) => notification.close()));
-
+  addEventListener('pagehide', stopAllRinging);
+  // A worker that is gone does not say when its calls end.
+  for (const signal of [restarted, connectionClosed]) signal.subscribe(() => inTurn(async () => stopAllRinging()));
   notified.subscribe((notice) => {
     if (notice.kind === 'ring-ended') stopRinging(notice);
     else if (!isQuiet(quietHours(), new Date())) inTurn(() => show(notice));
@@ -70,7 +71,6 @@ async function show({profile, kind, chat, title, text}) {
   const icon = siteUrl('icon-180.png');
   const options = {body: text, icon, tag, silent, renotify: !silent, requireInteraction: rings};
   await registration.showNotification(title, {...options, data: {profile, chat, rings}});
-
   ringing.delete(tag);
   if (rings) for (const shown of await registration.getNotifications({tag})) ringing.set(tag, shown);
 }
@@ -80,6 +80,11 @@ function stopRinging({profile, chat}) {
   closeWhere((data) => data.rings && data.chat === chat, profile);
   // Closing it again could close a later notification with the same tag.
   inTurn(async () => void ringing.delete(`${profile}/${chat}`));
+}
+
+function stopAllRinging() {
+  for (const notification of ringing.values()) notification.close();
+  ringing.clear();
 }
 
 function showBadge() {
