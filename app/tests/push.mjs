@@ -134,7 +134,6 @@ class Subscriber {
     const worker = await this.worker();
     await worker.evaluate(() => performance.clearMeasures());
     await worker.evaluate(keepNotifications);
-
     await this.deliver();
     const figures = () =>
       performance.getEntriesByName('peek').map(({detail, duration}) => ({...detail, ms: Math.round(duration)}))[0];

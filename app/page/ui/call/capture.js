@@ -22,7 +22,6 @@ export class Capture {
   wanted = new Set();
   /** Also set when the microphone cannot be opened, so that it never comes back without the user's knowledge. */
   isMuted = false;
-
   /** Which camera of a phone is used, unless one is chosen. */
   facing = 'user';
   changed = new Signal();
@@ -61,7 +60,6 @@ export class Capture {
       this.isMuted ||= source === 'microphone';
       this.stop(source);
       const text = failureText(source, cause);
-
       if (text) throw new Error(text, {cause});
     }
   }

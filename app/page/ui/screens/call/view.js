@@ -25,7 +25,6 @@ export class CallView {
   #announcedWait = '';
   /** @type {string[]} */
   #warnings = [];
-
   #clock = setInterval(() => this.#shown?.render(), CLOCK_INTERVAL);
   #unsubscribe;
 

@@ -34,7 +34,6 @@ export async function runTestCall() {
   void test.start();
   await isConfirmed(dialog);
   clearTimeout(timer);
-
   unsubscribe();
   test.close();
 }
