@@ -29,7 +29,6 @@ const ALONE_MS: u64 = 10 * 60_000;
 const JOIN_GAP_MS: u64 = 3_000;
 /// First and longest delay before a join that only a missing link causes, milliseconds. A device that has blocked this one never offers.
 const REPAIR_MS: [u64; 2] = [4_000, 64_000];
-
 /// Number of links in a row that never connect, after which a direct call ends.
 const MAX_FAILURES: u32 = 3;
 
@@ -129,6 +128,12 @@ impl Session {
         self.is_caller && self.company.is_none()
     }
 
+    /// Checks whether this session lets the others ring. In a group it goes on after the first answer.
+    fn rings(&self, now: Millis) -> bool {
+        let is_direct = matches!(self.chat, ConversationId::Peer(_));
+        self.is_caller && now < self.began.after(RINGING_MS) && (!is_direct || self.is_calling())
+    }
+
     /// Returns the other devices in the call: those with a link, and those with a valid beacon.
     pub(super) fn peers<'a>(&'a self, heard: &'a Beacons) -> BTreeMap<DeviceId, &'a Participant> {
         let heard = in_call(heard, self.chat, self.call).map(|heard| &heard.from);
@@ -205,7 +210,7 @@ impl Session {
     /// Makes up for the time without a connection to the relay.
     pub(super) fn resume(&mut self, now: Millis) {
         (self.beacon_due, self.repair_ms) = (now, REPAIR_MS[0]);
-        if self.is_calling() {
+        if self.rings(now) {
             // Whoever accepts will use the ticket in the last join, which a restarted relay has forgotten.
             self.join_soon(now);
         }
@@ -283,10 +288,7 @@ impl Session {
         let homes = self.peers(around.heard).into_values().chain([around.me]).map(|peer| &peer.home);
         paths.need(homes.chain(self.called.iter().filter(|_| self.is_calling())), around.now);
         if around.now >= self.beacon_due {
-            let is_direct = matches!(self.chat, ConversationId::Peer(_));
-            let rings = self.is_caller
-                && around.now < self.began.after(RINGING_MS)
-                && (!is_direct || self.is_calling());
+            let rings = self.rings(around.now);
             let beacon =
                 CallBeacon { call: self.call, session: self.id, rings, is_new: self.is_new(around.now) };
             outbox.push((self.chat, Output::Beacon(beacon)));

@@ -367,6 +367,34 @@ fn a_contact_who_accepts_a_ringing_call_offers_without_waiting_for_anything() {
 }
 
 #[test]
+fn a_caller_who_reconnects_hands_out_a_new_ticket_as_long_as_the_call_rings() {
+    let reconnect = |network: &mut Network| {
+        let before = network.joins;
+        for is_online in [false, true] {
+            network.devices[0].machine.set_online(is_online, network.now);
+        }
+        network.pass(5_000);
+        network.joins - before
+    };
+    let mut network = Network::new(0, 3);
+    for who in 0..2 {
+        network.call(who);
+        network.pass(5_000);
+        assert_eq!(reconnect(&mut network), 1);
+    }
+    network.call(2);
+    network.pass(5_000);
+    let (link, _) = network.devices[2].link(&network.devices[0]).expect("a link");
+    let ticket = network.devices[0].machine.paths.ticket().expect("a ticket");
+    assert_eq!((link.offers, link.ice_servers[0].username.as_str()), (true, ticket.name.as_str()));
+    assert_eq!(network.devices[1].link(&network.devices[0]).expect("a link").0.number, 1);
+    network.check_mesh(0);
+
+    network.pass(60_000);
+    assert_eq!(reconnect(&mut network), 0);
+}
+
+#[test]
 fn a_ringing_call_does_not_end_the_ticket_of_a_test_call_and_a_test_call_ends_none_of_a_session() {
     let mut network = Network::new(0, 2);
     network.devices[0].me.is_trusted = true;
