@@ -393,6 +393,26 @@ fn a_call_that_is_answered_while_a_peek_waits_for_a_beacon_is_not_missed() {
 }
 
 #[test]
+fn a_peek_that_needs_several_attempts_waits_for_beacons_only_once() {
+    story(async |world| {
+        let (_, bob) = two_people(world).await;
+        let _pushes = close_phone(world).await;
+        call(world, "alice", &bob).await;
+        for expected in [Some(CallState::Ringing), None] {
+            let began = tokio::time::Instant::now();
+            let events = world.peek_in_attempts("phone", 4).await.events;
+            assert_eq!(events.iter().find_map(|peeked| peeked.call), expected);
+            // The clock is virtual. The service worker gives up after this time.
+            assert!(began.elapsed() < Duration::from_secs(8), "{:?}", began.elapsed());
+            if expected.is_some() {
+                world.offline("alice").await;
+                world.wait(6).await;
+            }
+        }
+    });
+}
+
+#[test]
 fn a_peek_finds_a_delayed_call_missed_even_if_its_caller_is_calling_again() {
     story(async |world| {
         let (alice, bob) = two_people(world).await;

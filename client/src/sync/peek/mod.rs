@@ -22,6 +22,7 @@ use reqwest::Method;
 use rusqlite::Connection;
 use serde::{Deserialize, Serialize};
 
+use self::ringing::BeaconWait;
 use super::receive::take_one;
 use crate::connection::{Domains, Relay};
 use crate::context::Context;
@@ -114,6 +115,7 @@ struct Mailbox {
     position: PeekPosition,
     /// Each with whether it is new.
     events: Vec<(Event, bool)>,
+    beacons: BeaconWait,
 }
 
 impl Peek {
@@ -200,6 +202,7 @@ async fn fetch(context: &Context, shown: PeekPosition) -> Result<Mailbox, Client
         unread_rooms: BTreeSet::new(),
         position,
         events: Vec::new(),
+        beacons: BeaconWait::default(),
     })
 }
 
@@ -229,7 +232,7 @@ impl Mailbox {
         let (own, relay_time) = (context.owner.account.id(), context.relay.own_time().await);
         let mut events = current(context.vault.read().await?.db()?, &self.events, &own, relay_time)?;
         let starts = events.iter().filter_map(PeekedEvent::start).collect();
-        let silent = Box::pin(ringing::silent(context, starts)).await?;
+        let silent = Box::pin(self.beacons.silent(context, starts)).await?;
         if !silent.is_empty() {
             // The ringing also ends if another device answers during the wait, and that is no missed call. Whatever else has arrived is
             // left to the next peek, because the position stays.

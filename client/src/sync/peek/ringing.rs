@@ -32,11 +32,58 @@ const BEACON_WAIT: Duration = Duration::from_millis(2 * RINGING_BEACON_MS + 200)
 /// Pause between two requests for ephemerals.
 const PAUSE: Duration = Duration::from_millis(300);
 
+/// The wait for beacons. It outlasts a failed read of the vault, because a phone has no time to wait twice.
+#[derive(Default)]
+pub(super) struct BeaconWait {
+    first_answer: Option<Instant>,
+    signs: BTreeSet<Sign>,
+}
+
+impl BeaconWait {
+    /// Waits for the beacons of the calls that these messages have started. Returns the local numbers of those that have none.
+    pub(super) async fn silent(
+        &mut self,
+        context: &Context,
+        mut doubtful: Vec<&Message>,
+    ) -> Result<BTreeSet<u64>, ClientError> {
+        doubtful.retain(|start| !self.confirms(start));
+        while !doubtful.is_empty() {
+            let is_last = self.first_answer.is_some_and(|first| first.elapsed() >= BEACON_WAIT);
+            self.fetch(context).await?;
+            doubtful.retain(|start| !self.confirms(start));
+            if is_last || doubtful.is_empty() {
+                break;
+            }
+            sleep(PAUSE).await;
+        }
+        Ok(doubtful.iter().map(|start| start.local).collect())
+    }
+
+    async fn fetch(&mut self, context: &Context) -> Result<(), ClientError> {
+        let ephemerals: Vec<Base64> = context
+            .relay
+            .ask(&context.owner, DOING, Method::POST, "/v1/mailbox/ephemerals", None::<&()>)
+            .await?;
+        self.first_answer.get_or_insert_with(Instant::now);
+        for encoded in &ephemerals {
+            let Ok(push) = encoded.read::<EphemeralPush>() else { continue };
+            let sign = Sign::read(&mut context.vault.read().await?, &push)?;
+            self.signs.extend(sign);
+        }
+        Ok(())
+    }
+
+    fn confirms(&self, start: &Message) -> bool {
+        self.signs.iter().any(|sign| sign.confirms(start))
+    }
+}
+
 /// What an ephemeral says about calls.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
 enum Sign {
     /// This account lets this call ring.
     Rings(AccountId, CallId),
-    /// This chat has another epoch than in the view, so its beacons cannot be read.
+    /// The view lacks the keys of this chat's present epoch, so its beacons cannot be read.
     Unreadable(RoomId),
 }
 
@@ -46,7 +93,7 @@ impl Sign {
         if row.epoch != push.epoch {
             return Ok(Some(Self::Unreadable(row.chat)));
         }
-        let Ok((state, keys)) = vault.room(&push.room) else { return Ok(None) };
+        let Ok((state, keys)) = vault.room(&push.room) else { return Ok(Some(Self::Unreadable(row.chat))) };
         Ok(match state.open_ephemeral(keys, &push.origin, &push.body) {
             Ok((member, EphemeralBody::Call(beacon))) if beacon.rings => {
                 Some(Self::Rings(member.account, beacon.call))
@@ -65,30 +112,6 @@ impl Sign {
             (Self::Unreadable(chat), _) => start.room == Some(*chat),
         }
     }
-}
-
-/// Waits for the beacons of the calls that these messages have started. Returns the local numbers of those that have none.
-pub(super) async fn silent(context: &Context, mut doubtful: Vec<&Message>) -> Result<BTreeSet<u64>, ClientError> {
-    let mut first_answer: Option<Instant> = None;
-    while !doubtful.is_empty() {
-        let is_last = first_answer.is_some_and(|first| first.elapsed() >= BEACON_WAIT);
-        let ephemerals: Vec<Base64> = context
-            .relay
-            .ask(&context.owner, DOING, Method::POST, "/v1/mailbox/ephemerals", None::<&()>)
-            .await?;
-        first_answer.get_or_insert_with(Instant::now);
-        for encoded in &ephemerals {
-            let Ok(push) = encoded.read::<EphemeralPush>() else { continue };
-            if let Some(sign) = Sign::read(&mut context.vault.read().await?, &push)? {
-                doubtful.retain(|start| !sign.confirms(start));
-            }
-        }
-        if is_last || doubtful.is_empty() {
-            break;
-        }
-        sleep(PAUSE).await;
-    }
-    Ok(doubtful.iter().map(|start| start.local).collect())
 }
 
 /// Returns the state of the call that a message has started, unless it is known to be over or this account has responded.

@@ -257,10 +257,20 @@ impl World {
 
     /// Peeks at the mailbox of a device that is offline, as its service worker would.
     pub(crate) async fn peek(&mut self, name: &str) -> Peeked {
+        self.peek_in_attempts(name, 1).await
+    }
+
+    /// Does the same, but runs the peek several times, as a browser does when parts of the vault were not in memory.
+    pub(crate) async fn peek_in_attempts(&mut self, name: &str, attempts: u32) -> Peeked {
         let device = self.devices.get_mut(name).expect("a device");
         device.client.clone().close().await.expect("the vault closes");
         let (profile, unlock) = Device::vault(name);
-        let peeked = Peek::new(profile, unlock, PeekPosition::default()).run(Duration::from_secs(3)).await;
+        let (mut peek, patience) = (Peek::new(profile, unlock, PeekPosition::default()), Duration::from_secs(3));
+        for _ in 1..attempts {
+            peek.run(patience).await.expect("the relay answers");
+        }
+        let peeked = peek.run(patience).await;
+        drop(peek);
         let (profile, unlock) = Device::vault(name);
         device.client = Client::open(&profile, unlock).await.expect("the vault opens");
         peeked.expect("the relay answers")
