@@ -91,9 +91,16 @@ function inPage(own) {
 
   function microphone() {
     const oscillator = new OscillatorNode(audio(), {frequency: toneOf(own)});
-    const output = audio().createMediaStreamDestination();
-    oscillator.connect(new GainNode(audio(), {gain: 0.3})).connect(output);
+    const [gain, output] = [new GainNode(audio(), {gain: 0.3}), audio().createMediaStreamDestination()];
+    oscillator.connect(gain).connect(output);
     oscillator.start();
+    // Otherwise the tones of all earlier calls would keep the processor busy.
+    const timer = setInterval(() => {
+      if (output.stream.getTracks()[0].readyState !== 'ended') return;
+      clearInterval(timer);
+      oscillator.stop();
+      gain.disconnect();
+    }, WATCH_TIME);
     return output.stream;
   }
 
