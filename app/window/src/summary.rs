@@ -18,7 +18,8 @@ const MIN_PAUSE: Duration = Duration::from_millis(300);
 /// The pause lasts this many times as long as the reading, so that a busy account with many chats keeps its vault for the page.
 const PAUSE_FACTOR: u32 = 20;
 /// Frequent events that change no summary.
-const IGNORED_EVENTS: &[&str] = &["typing", "presence", "transfer", "receipt", "delivery", "catching-up", "calls"];
+const IGNORED_EVENTS: &[&str] =
+    &["typing", "presence", "transfer", "receipt", "delivery", "catching-up", "calls"];
 
 /// An account in the app.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]

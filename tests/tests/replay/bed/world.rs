@@ -265,7 +265,8 @@ impl World {
         let device = self.devices.get_mut(name).expect("a device");
         device.client.clone().close().await.expect("the vault closes");
         let (profile, unlock) = Device::vault(name);
-        let (mut peek, patience) = (Peek::new(profile, unlock, PeekPosition::default()), Duration::from_secs(3));
+        let (mut peek, patience) =
+            (Peek::new(profile, unlock, PeekPosition::default()), Duration::from_secs(3));
         for _ in 1..attempts {
             peek.run(patience).await.expect("the relay answers");
         }
