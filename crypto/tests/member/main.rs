@@ -6,6 +6,7 @@ mod grown_rooms;
 mod hostile;
 mod keys;
 mod large_rooms;
+mod loan;
 mod raw;
 mod rejoin;
 mod room;

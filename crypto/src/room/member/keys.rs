@@ -32,7 +32,15 @@ impl Keys {
     /// rows are reported when a room that needs them is loaded.
     #[must_use]
     pub fn load(rows: impl Iterator<Item = (Vec<u8>, Vec<u8>)>) -> Self {
-        let tables = Tables { kept: group_rows(rows), layers: vec![Layer::new()], subject: None };
+        Self::of(Tables { kept: group_rows(rows), layers: vec![Layer::new()], subject: None, is_partial: false })
+    }
+
+    /// Returns keys with only these values. Reading another one fails, because it must not be taken to be absent.
+    pub(super) fn partial(values: Layer) -> Self {
+        Self::of(Tables { kept: HashMap::new(), layers: vec![values], subject: None, is_partial: true })
+    }
+
+    fn of(tables: Tables) -> Self {
         Self { store: Store(Mutex::new(tables)), crypto: CryptoProvider::new().ok().map(MlsCrypto) }
     }
 
@@ -80,6 +88,18 @@ impl Keys {
         result
     }
 
+    /// Like [`Keys::transaction`], but also returns a copy of the writes.
+    pub(super) fn record<T>(
+        &mut self,
+        operation: impl FnOnce(&mut Self) -> Result<T, RoomError>,
+    ) -> Result<(T, Layer), RoomError> {
+        self.transaction(|keys| {
+            let result = operation(keys)?;
+            let writes = keys.store.tables().layers.last().cloned();
+            Ok((result, writes.unwrap_or_default()))
+        })
+    }
+
     /// Runs an operation, and discards its writes.
     pub(super) fn dry_run<T>(
         &mut self,
@@ -123,7 +143,7 @@ impl OpenMlsProvider for Provider<'_> {
 }
 
 /// Values that were written since the last [`Keys::take_writes`]; `None` is a deletion.
-type Layer = BTreeMap<Vec<u8>, Option<Zeroizing<Vec<u8>>>>;
+pub(super) type Layer = BTreeMap<Vec<u8>, Option<Zeroizing<Vec<u8>>>>;
 
 struct Tables {
     kept: HashMap<Vec<u8>, ChunkedValue>,
@@ -132,6 +152,8 @@ struct Tables {
     layers: Vec<Layer>,
     /// The epoch of [`Store::about_epoch`].
     subject: Option<u64>,
+    /// Whether these are [`Keys::partial`].
+    is_partial: bool,
 }
 
 /// The storage for the MLS library. It needs the lock because the library's methods take `&self`;
@@ -150,6 +172,9 @@ impl Store {
         let tables = self.tables();
         if let Some(value) = tables.layers.iter().rev().find_map(|layer| layer.get(key)) {
             return Ok(value.clone());
+        }
+        if tables.is_partial {
+            return Err(StorageError::Incomplete);
         }
         tables.kept.get(key).map_or(Ok(None), ChunkedValue::value)
     }

@@ -10,7 +10,7 @@ use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 use zeroize::Zeroizing;
 
-use super::keys::Store;
+use super::keys::{Layer, Store};
 use super::parts::{Parts, split};
 use super::past_members::PastMembers;
 use super::storage::Kind;
@@ -59,6 +59,12 @@ impl Store {
             self.forget_own(Kind::MessageSecrets, &group);
         }
         Ok(())
+    }
+
+    /// Returns the values that [`Store::put_message_secrets`] reads for a message of the current epoch. A damaged one is left out.
+    pub(super) fn copy_for_current_epoch(&self, group: &impl Serialize) -> Layer {
+        let key = Self::key(Kind::MessageSecrets, group).ok();
+        key.and_then(|key| self.get(&key).ok().map(|value| (key, value))).into_iter().collect()
     }
 
     /// Returns the library's message secrets with the newest past epochs, and with the one of [`Store::about_epoch`].

@@ -53,7 +53,7 @@ pub(super) enum Kind {
 type Entries = Vec<(Vec<u8>, Vec<u8>)>;
 
 impl Store {
-    fn key(kind: Kind, name: &impl Serialize) -> Result<Vec<u8>, StorageError> {
+    pub(super) fn key(kind: Kind, name: &impl Serialize) -> Result<Vec<u8>, StorageError> {
         let mut key = vec![kind as u8];
         key.extend_from_slice(&encode(name)?);
         Ok(key)
