@@ -1,7 +1,7 @@
 //! Storing items from the mailbox. A batch of items, all their effects and the new cursor are one
 //! transaction. Events and acknowledgements follow only after the commit.
 
-use std::collections::VecDeque;
+use std::collections::{BTreeSet, VecDeque};
 use std::time::Duration;
 
 use posthouse_runtime::task::pause;
@@ -29,11 +29,14 @@ use crate::vault::account::owner;
 use crate::vault::messages::message;
 use crate::vault::people::requests::{Answer, RequestRow};
 use crate::vault::people::{account_news, colleagues, contacts, requests, wanted_chains};
+use crate::vault::read_ahead::Sealed;
 use crate::vault::rooms::room::RoomRow;
 use crate::vault::rooms::{room, roster_checks};
 
 /// Time after which a transaction ends if another task waits for the vault, so that the user does not wait for a whole batch.
 const TURN: Duration = Duration::from_millis(20);
+/// Number of items from which another thread decrypts a batch. For fewer, the hand-over would take longer than it saves.
+const MIN_READ_AHEAD: usize = 16;
 /// Maximum number of events that are held back.
 const MAX_HELD: usize = 4096;
 
@@ -100,12 +103,32 @@ pub(super) async fn take_in(
     held: &mut Held,
     mut pushes: &[Push],
 ) -> Result<MailboxSeq, ClientError> {
+    let mut tx = ClientTx::begin(context).await?;
+    let cursor = owner::positions(tx.vault.db()?)?.cursor;
+    tx.vault.read_ahead(if pushes.len() < MIN_READ_AHEAD { Vec::new() } else { messages_ahead(pushes, cursor) });
     loop {
-        let cursor = take_some(context, emitter, held, &mut pushes).await?;
+        let cursor = take_some(context, emitter, held, tx, &mut pushes).await?;
         if pushes.is_empty() {
             return Ok(cursor);
         }
+        tx = ClientTx::begin(context).await?;
     }
+}
+
+/// Returns the new messages of each room, up to the first item that changes its keys.
+fn messages_ahead(pushes: &[Push], cursor: MailboxSeq) -> Vec<Sealed> {
+    let (mut changed, mut messages) = (BTreeSet::new(), Vec::new());
+    for push in pushes.iter().filter(|push| push.seq > cursor) {
+        match Delivery::from_cbor(&push.item) {
+            Ok(Delivery::Message(message)) if !changed.contains(&message.room) => {
+                messages.push(Sealed { seq: push.seq, message });
+            }
+            Ok(Delivery::Decided(decided)) => changed.extend([decided.room]),
+            Ok(Delivery::EpochEnd(end)) => changed.extend([end.room]),
+            _ => {}
+        }
+    }
+    messages
 }
 
 /// Stores the first items in one transaction, and leaves the others in `pushes`.
@@ -113,9 +136,9 @@ async fn take_some(
     context: &Context,
     emitter: &Emitter,
     held: &mut Held,
+    mut tx: ClientTx<'_>,
     pushes: &mut &[Push],
 ) -> Result<MailboxSeq, ClientError> {
-    let mut tx = ClientTx::begin(context).await?;
     let began = Instant::now();
     let mut cursor = owner::positions(tx.vault.db()?)?.cursor;
     while let Some(push) = pushes.split_off_first() {
@@ -124,11 +147,15 @@ async fn take_some(
             continue;
         }
         pause().await;
+        tx.vault.advance_to(push.seq).await;
         take_one(&mut tx, push)?;
         cursor = push.seq;
         if context.vault.is_wanted() && began.elapsed() >= TURN {
             break;
         }
+    }
+    if pushes.is_empty() {
+        tx.vault.end_read_ahead();
     }
     owner::set_cursor(tx.vault.db()?, cursor)?;
     let timers = tx.timers;

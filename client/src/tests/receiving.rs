@@ -1,16 +1,19 @@
 //! Receiving: every message once and in order, with an entry for each one that cannot be decrypted.
 
 use posthouse_spec::client::Delivery;
+use posthouse_spec::client::delivery::MessageDelivery;
 use posthouse_spec::limits::RETENTION_MS;
-use posthouse_spec::{Epoch, Millis, RoomId};
+use posthouse_spec::{Epoch, MailboxSeq, Millis, RoomId};
 
 use super::world::{Founded, Person, World};
 use crate::model::event::Event;
 use crate::model::message::MessageState;
 use crate::rooms::commits::own_commit;
 use crate::sync::testing;
+use crate::vault::Tx;
 use crate::vault::db::sql::Sql as _;
 use crate::vault::people::requests;
+use crate::vault::read_ahead::Sealed;
 use crate::{ClientError, clock};
 
 /// Creates two people with a common room.
@@ -82,6 +85,83 @@ async fn an_undecryptable_message_is_reported() {
     let lost = &unread[0].messages[1];
     assert_eq!(lost.state, MessageState::Undecryptable);
     assert!(lost.reason.as_deref().is_some_and(|reason| reason.contains("could not be decrypted")));
+}
+
+/// Returns enough texts for a batch that another thread decrypts in several steps, with their deliveries.
+async fn many_letters(world: &World, from: &Person, to: &Person, prefix: &str) -> (Vec<Option<String>>, Vec<Delivery>) {
+    let texts: Vec<String> = (0..30).map(|number| format!("{prefix} {number}")).collect();
+    let texts: Vec<&str> = texts.iter().map(String::as_str).collect();
+    (some(&texts), letters(world, from, to, &texts).await)
+}
+
+#[tokio::test]
+async fn a_large_batch_is_stored_as_its_single_items_would_be() {
+    let world = World::new();
+    let (alice, bob, founded) = friends(&world).await;
+    let (mut texts, mut items) = many_letters(&world, &alice, &bob, "before").await;
+    let late = items.pop().expect("a letter");
+    items.extend([world.move_on(&alice, &founded.room).await, late]);
+    let (later, mut later_items) = many_letters(&world, &alice, &bob, "after").await;
+    items.extend(later_items.drain(..5));
+    bob.gets(&items).await;
+    // A repetition cannot be decrypted, which ends the loan.
+    later_items.insert(20, later_items[3].clone());
+    bob.gets(&later_items).await;
+    texts.extend(later);
+    assert_eq!(bob.texts_from(&alice).await, texts);
+}
+
+/// Returns which of these messages a person could still decrypt.
+async fn still_open(person: &Person, items: &[Delivery]) -> Vec<bool> {
+    let mut tx = person.context().vault.begin().await.expect("a transaction");
+    let mut opens = |message: &MessageDelivery| {
+        let (room, keys) = tx.room(&message.room).expect("the room");
+        room.open(keys, &message.body).is_ok()
+    };
+    items.iter().map(|item| matches!(item, Delivery::Message(message) if opens(message))).collect()
+}
+
+#[tokio::test]
+async fn a_large_batch_uses_up_its_keys_in_memory_and_on_the_disk() {
+    let world = World::new();
+    let (alice, bob, _) = friends(&world).await;
+    let (_, items) = many_letters(&world, &alice, &bob, "letter").await;
+    bob.gets(&items[..29]).await;
+    let wanted = [vec![false; 29], vec![true]].concat();
+    assert_eq!(still_open(&bob, &items).await, wanted);
+    assert_eq!(still_open(&bob.starts_again().await, &items).await, wanted);
+}
+
+#[tokio::test]
+async fn a_message_that_was_decrypted_ahead_keeps_its_key_unless_it_is_taken() {
+    let world = World::new();
+    let (alice, bob, founded) = friends(&world).await;
+    let interruptions: [fn(&mut Tx<'_>, &RoomId) -> bool; 3] = [
+        |_, _| false,
+        |tx, room| tx.room(room).is_ok(),
+        |tx, _| tx.keys_with_packages().is_ok(),
+    ];
+    for interrupt in interruptions {
+        let items = letters(&world, &alice, &bob, &["zero", "one", "two"]).await;
+        let messages = [0, 1, 2].map(|at| match &items[at] {
+            Delivery::Message(message) => message.clone(),
+            _ => unreachable!("a message"),
+        });
+        let sealed = (0..).zip(messages.clone()).map(|(seq, message)| Sealed { seq: MailboxSeq(seq), message });
+        let mut tx = bob.context().vault.begin().await.expect("a transaction");
+        tx.read_ahead(sealed.collect());
+        tx.advance_to(MailboxSeq(0)).await;
+        assert!(tx.opened_ahead(&messages[1]).is_none() && tx.opened_ahead(&messages[0]).is_some());
+        tx.advance_to(MailboxSeq(1)).await;
+        // The first kind of interruption passes over this message.
+        if interrupt(&mut tx, &founded.room) {
+            assert!(tx.opened_ahead(&messages[1]).is_none());
+        }
+        tx.advance_to(MailboxSeq(2)).await;
+        assert!(tx.opened_ahead(&messages[2]).is_none());
+        tx.commit().await.expect("durable");
+        assert_eq!(still_open(&bob, &items).await, [false, true, true]);
+    }
 }
 
 #[tokio::test]

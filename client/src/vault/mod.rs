@@ -15,18 +15,20 @@ pub(crate) mod drafts;
 pub(crate) mod files;
 pub(crate) mod messages;
 pub(crate) mod people;
+pub(crate) mod read_ahead;
 pub(crate) mod rooms;
 
-use std::collections::HashMap;
+use std::collections::{BTreeMap, BTreeSet, HashMap, VecDeque};
 use std::fs::TryLockError;
 use std::sync::Arc;
 
 use futures::future::BoxFuture;
 use posthouse_crypto::Account;
-use posthouse_crypto::room::member::{Keys, Room};
+use posthouse_crypto::room::member::{DecryptedMessage, Keys, Room};
 use posthouse_runtime::fs::{self, File};
 use posthouse_runtime::task::pause;
-use posthouse_spec::{AccountId, RoomId};
+use posthouse_spec::client::delivery::MessageDelivery;
+use posthouse_spec::{AccountId, MailboxSeq, RoomId};
 use rusqlite::Connection;
 use tokio::sync::{Mutex, MutexGuard, watch};
 
@@ -38,6 +40,7 @@ use crate::vault::drafts::folder::DraftFolder;
 use crate::vault::files::copies::CopyFolders;
 use crate::vault::files::folder::ChunkFolder;
 use crate::vault::messages::search_forms;
+use crate::vault::read_ahead::{ReadAhead, Sealed};
 
 /// An open vault. No other process can open it at the same time.
 pub(crate) struct Vault {
@@ -65,6 +68,8 @@ struct OpenVault {
     /// Whether `keys` has the secrets of all key packages.
     has_key_packages: bool,
     rooms: HashMap<RoomId, Room>,
+    /// Rooms that another thread has. Whatever gives access to the keys of a room must void its loan.
+    ahead: ReadAhead,
     chains: people::contacts::ValidChains,
     /// Whether the state in memory may differ from the database.
     dirty: bool,
@@ -143,6 +148,7 @@ impl Vault {
             keys: Keys::load(std::iter::empty()),
             has_key_packages: false,
             rooms: HashMap::new(),
+            ahead: ReadAhead::default(),
             chains: people::contacts::ValidChains::default(),
             dirty: true,
         };
@@ -303,7 +309,8 @@ impl OpenVault {
     }
 
     fn room(&mut self, id: &RoomId) -> Result<(&mut Room, &mut Keys), ClientError> {
-        let OpenVault { keys, rooms, .. } = self;
+        let OpenVault { keys, rooms, ahead, .. } = self;
+        ahead.void(id);
         let room = match rooms.entry(*id) {
             std::collections::hash_map::Entry::Occupied(entry) => entry.into_mut(),
             std::collections::hash_map::Entry::Vacant(entry) => {
@@ -333,6 +340,7 @@ impl OpenVault {
         self.keys = Keys::load(rows.into_iter());
         self.has_key_packages = false;
         self.rooms.clear();
+        self.ahead = ReadAhead::default();
         self.dirty = false;
         Ok(())
     }
@@ -380,6 +388,7 @@ impl Tx<'_> {
 
     /// Returns the MLS keys, with the secrets of all key packages.
     pub(crate) fn keys_with_packages(&mut self) -> Result<&mut Keys, VaultError> {
+        self.end_read_ahead();
         let open = &mut *self.open;
         if !open.has_key_packages {
             let writes = open.keys.take_writes();
@@ -392,6 +401,7 @@ impl Tx<'_> {
 
     /// Returns the MLS keys. The secrets of key packages may be missing.
     pub(crate) fn keys(&mut self) -> &mut Keys {
+        self.end_read_ahead();
         &mut self.open.keys
     }
 
@@ -407,13 +417,55 @@ impl Tx<'_> {
 
     /// Adds a room that was just created or joined.
     pub(crate) fn put_room(&mut self, room: Room) {
+        self.open.ahead.void(&room.id());
         self.open.rooms.insert(room.id(), room);
+    }
+
+    /// Begins to [decrypt messages in another thread](read_ahead): those of each room up to the first one of another epoch. This may
+    /// outlast the transaction.
+    pub(crate) fn read_ahead(&mut self, messages: Vec<Sealed>) {
+        self.end_read_ahead();
+        let open = &mut *self.open;
+        let (mut ended, mut planned) = (BTreeSet::new(), VecDeque::new());
+        for sealed in messages {
+            let MessageDelivery { room: id, epoch, .. } = sealed.message;
+            if !ended.contains(&id) && open.room(&id).is_ok_and(|(room, _)| room.epoch() == epoch) {
+                planned.push_back(sealed);
+            } else {
+                ended.insert(id);
+            }
+        }
+        let mut lent = BTreeMap::new();
+        for sealed in &planned {
+            lent.extend(open.rooms.remove(&sealed.message.room).map(|room| (room.id(), room.lend(&open.keys))));
+        }
+        open.ahead = ReadAhead::start(lent, planned);
+    }
+
+    /// Waits until the item at this position is decrypted, if another thread does that. Call this before each item of the batch.
+    pub(crate) async fn advance_to(&mut self, seq: MailboxSeq) {
+        self.open.ahead.advance(seq).await;
+    }
+
+    /// Returns a message that another thread has decrypted, and uses up its key.
+    pub(crate) fn opened_ahead(&mut self, message: &MessageDelivery) -> Option<DecryptedMessage> {
+        let decrypted = self.open.ahead.take(message)?;
+        if let Some(room) = decrypted.returned {
+            self.put_room(*room);
+        }
+        Some(decrypted.opened.accept(&mut self.open.keys))
+    }
+
+    /// Drops what another thread has decrypted, and the rooms that it still has.
+    pub(crate) fn end_read_ahead(&mut self) {
+        self.open.ahead = ReadAhead::default();
     }
 
     /// Drops the MLS state in memory, after its table was emptied. Otherwise an unchanged entry would not be written again.
     pub(crate) fn forget_keys(&mut self) {
         self.open.keys = Keys::load(std::iter::empty());
         self.open.rooms.clear();
+        self.end_read_ahead();
     }
 
     /// Deletes a room and its keys.

@@ -139,6 +139,10 @@ fn decrypt(
     if waits_for_other_room(tx, room)? {
         return Ok(ItemOutcome::Later);
     }
+    if let Some(opened) = tx.vault.opened_ahead(message) {
+        content::take(tx, room, unattributed(room, message, opened))?;
+        return Ok(ItemOutcome::Done);
+    }
     let opened = match tx.vault.room(&room.room) {
         Ok((state, keys)) => {
             state.open_from(keys, &message.origin, &message.body).map_err(|error| match error {
