@@ -14,7 +14,7 @@ use crate::error::ClientError;
 use crate::error::file::FileFault;
 use crate::files::download::{Download, blocking};
 use crate::files::kept::delete_unused;
-use crate::files::save::{SaveTo, save};
+use crate::files::save::{SaveTo, Saving};
 use crate::model::file::StoredFile;
 use crate::model::message::{Direction, Message};
 use crate::model::transfer::{Transfer, TransferStep};
@@ -52,8 +52,8 @@ impl Client {
         let others = self.relays_with(&message).await?;
         let download = Download { context: &self.0, local: Some(local), file: &file, others };
         let (stored, place) = (file.clone(), to.clone());
-        blocking(move || Ok(place.check(&stored))).await??;
-        let (row, chunks) = download.run().await?;
+        let saving = Arc::new(blocking(move || Ok(Saving::begin(&stored, &place))).await??);
+        let (row, chunks) = download.run(&saving).await?;
         let (transfers, name, total) = (Arc::clone(&self.0.transfers), file.name.clone(), file.size);
         let report = move |done| {
             transfers.report(Transfer {
@@ -64,8 +64,8 @@ impl Client {
                 total,
             });
         };
-        let (folder, stored, to) = (self.0.vault.files().clone(), file.clone(), to.clone());
-        let saved = blocking(move || Ok(save(&folder, &stored, &chunks, &to, report))).await??;
+        let folder = self.0.vault.files().clone();
+        let saved = blocking(move || Ok(saving.finish(&folder, &chunks, report))).await??;
         // Not before: a complete file can be deleted to make space.
         download.put(&row, true).await?;
         self.opened(&message, &file, Some(&saved)).await?;

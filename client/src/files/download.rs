@@ -14,7 +14,8 @@ use posthouse_spec::limits::{BLOB_CHUNK, MAX_BLOB_CHUNK};
 use posthouse_spec::{BlobName, Domain};
 use zeroize::Zeroizing;
 
-use super::at_once::AtOnce;
+use super::at_once::{AtOnce, DOWNLOADS};
+use super::save::Saving;
 use crate::clock;
 use crate::context::Context;
 use crate::error::file::FileFault;
@@ -43,14 +44,25 @@ pub(crate) struct Download<'a> {
 impl Download<'_> {
     /// Makes sure that all chunks are in the vault's folder. Returns all of them, and the names of those with content.
     /// They stay for a day, or until [`Download::put`] marks the file as complete.
-    pub(crate) async fn run(&self) -> Result<(BlobRow, Vec<BlobName>), ClientError> {
+    ///
+    /// The first attempt passes each chunk to `saving` as it arrives. A later one leaves that to [`Saving::finish`], because
+    /// attempts follow each other quickly while a lost chunk is uploaded again, and each would write the file anew.
+    pub(crate) async fn run(&self, saving: &Arc<Saving>) -> Result<(BlobRow, Vec<BlobName>), ClientError> {
         let shape = self.shape()?;
         let done = Arc::new(AtomicU64::new(0));
         let (row, chunks) = self.names(shape, &done).await?;
-        if shape.has_list() {
-            let mut transfers = AtOnce::default();
-            for chunk in &chunks {
-                transfers.start(Box::pin(self.store_chunk(*chunk, shape, &done))).await?;
+        if !shape.has_list() {
+            return Ok((row, chunks));
+        }
+        let (folder, numbered) = (self.context.vault.files().clone(), chunks.clone().into_iter().enumerate());
+        let (here, missing): (Vec<_>, Vec<_>) =
+            blocking(move || Ok(numbered.partition(|(_, chunk)| folder.has_all(&[*chunk])))).await?;
+        let saving = here.is_empty().then_some(saving);
+        // Separately, because the chunks that are here say nothing about the speed of the line.
+        for some in [here, missing] {
+            let mut transfers = AtOnce::up_to(DOWNLOADS);
+            for (number, chunk) in some {
+                transfers.start(Box::pin(self.store_chunk(number, chunk, shape, &done, saving))).await?;
             }
             transfers.finish().await?;
         }
@@ -143,11 +155,16 @@ impl Download<'_> {
 
     async fn store_chunk(
         &self,
+        number: usize,
         chunk: BlobName,
         shape: BlobShape,
         done: &Arc<AtomicU64>,
+        saving: Option<&Arc<Saving>>,
     ) -> Result<(), ClientError> {
-        self.chunk(chunk, shape, done).await?;
+        let sealed = self.chunk(chunk, shape, done).await?;
+        if let Some(saving) = saving.cloned() {
+            blocking(move || Ok(saving.write(number, &sealed))).await??;
+        }
         // Also those count that an earlier attempt has downloaded.
         self.report(shape, done, 0);
         Ok(())

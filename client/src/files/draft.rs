@@ -41,7 +41,7 @@ impl Draft {
     }
 
     /// Gives the file its name. With `is_numbered` a number is added if the name is taken. Returns the path.
-    pub(super) fn finish(self, target: &Path, is_numbered: bool) -> io::Result<PathBuf> {
+    pub(super) fn finish(&self, target: &Path, is_numbered: bool) -> io::Result<PathBuf> {
         if let Some(hidden) = &self.path {
             mark_as_download(hidden);
         }

@@ -2,7 +2,7 @@
 //!
 //! - [`posthouse_media`] makes a file ready to be sent: it scales pictures, removes metadata and makes the preview.
 //! - [`seal`] encrypts it into chunks in the vault's folder. From then on the original is not needed.
-//! - [`download`] fetches the chunks of a received file into the same folder, and [`save`] decrypts them.
+//! - [`download`] fetches the chunks of a received file into the same folder, and [`save`] decrypts them as they arrive.
 //! - [`kept`] deletes chunks that are not needed any more.
 //!
 //! The sync uploads the chunks before it sends the message (`crate::sync::uploads`).

@@ -1,11 +1,14 @@
-//! Decryption of a downloaded file into a file of the user.
+//! Decryption of a received file into a file of the user.
 
-use std::io::{ErrorKind, Write as _};
+use std::collections::BTreeSet;
+use std::io::{ErrorKind, Seek as _, SeekFrom, Write as _};
 use std::path::{Path, PathBuf};
 
+use parking_lot::Mutex;
 use posthouse_crypto::BlobOpener;
 use posthouse_media::portable_name;
 use posthouse_spec::BlobName;
+use posthouse_spec::limits::BLOB_CHUNK;
 
 use super::draft::Draft;
 use crate::error::ClientError;
@@ -13,8 +16,8 @@ use crate::error::file::FileFault;
 use crate::model::file::StoredFile;
 use crate::vault::files::folder::ChunkFolder;
 
-/// Bytes after which a file is flushed, so that on a slow disk the progress does not end long before the work: 64 MiB.
-const FLUSH_AFTER: u64 = 64 * 1024 * 1024;
+/// Number of chunks after which a file is flushed, so that on a slow disk the progress does not end long before the work.
+const FLUSH_AFTER: usize = 32;
 
 /// Where a file is saved.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -27,20 +30,78 @@ pub enum SaveTo {
     File(PathBuf),
 }
 
-impl SaveTo {
-    /// Checks that a file can be saved here. Blocks.
-    pub(crate) fn check(&self, file: &StoredFile) -> Result<(), FileFault> {
-        self.begin(file).map(drop)
-    }
+/// A file that is being decrypted, in any order and by several threads. It appears under its name only when every chunk was
+/// authenticated. All functions block.
+pub(crate) struct Saving {
+    draft: Draft,
+    target: PathBuf,
+    is_numbered: bool,
+    name: String,
+    size: u64,
+    opener: BlobOpener,
+    /// Numbers of the chunks in the draft. The lock also guards the position in the file.
+    written: Mutex<BTreeSet<usize>>,
+}
 
-    fn begin(&self, file: &StoredFile) -> Result<(PathBuf, Draft), FileFault> {
-        let target = match self {
-            Self::Folder(folder) => folder.join(portable_name(&file.name)),
-            Self::File(path) if path.exists() => return Err(FileFault::Exists(path.clone())),
-            Self::File(path) => path.clone(),
+impl Saving {
+    /// Begins a file. Fails if it cannot be saved at this place.
+    pub(crate) fn begin(file: &StoredFile, to: &SaveTo) -> Result<Self, FileFault> {
+        let target = match to {
+            SaveTo::Folder(folder) => folder.join(portable_name(&file.name)),
+            SaveTo::File(path) if path.exists() => return Err(FileFault::Exists(path.clone())),
+            SaveTo::File(path) => path.clone(),
         };
         let draft = Draft::create(&target).map_err(|why| unwritable(&target, &why))?;
-        Ok((target, draft))
+        let (name, size, is_numbered) = (file.name.clone(), file.size, matches!(to, SaveTo::Folder(_)));
+        let Some(opener) = BlobOpener::new(&file.secret.0, size) else {
+            return Err(FileFault::Damaged { name });
+        };
+        Ok(Self { draft, target, is_numbered, name, size, opener, written: Mutex::default() })
+    }
+
+    /// Decrypts a chunk, and writes it to its place.
+    pub(crate) fn write(&self, number: usize, sealed: &[u8]) -> Result<(), FileFault> {
+        let damaged = || FileFault::Damaged { name: self.name.clone() };
+        let unwritable = |why| unwritable(&self.target, &why);
+        let mut content = self.opener.chunk(number, sealed).ok_or_else(damaged)?;
+        let (mut file, mut written) = (&self.draft.file, self.written.lock());
+        file.seek(SeekFrom::Start(self.bytes_in(number))).map_err(unwritable)?;
+        file.write_all(&content).map_err(unwritable)?;
+        written.insert(number);
+        let is_flush_due = written.len().is_multiple_of(FLUSH_AFTER);
+        drop(written);
+        // `Zeroizing` would wipe it byte by byte, and twice.
+        content.fill(0);
+        zeroize::optimization_barrier(std::mem::take(&mut *content).as_slice());
+        if is_flush_due {
+            file.sync_data().map_err(unwritable)?;
+        }
+        Ok(())
+    }
+
+    /// Adds the remaining chunks from the folder, and gives the file its name. Returns where it is. `report` gets the bytes that are done.
+    pub(crate) fn finish(
+        &self,
+        folder: &ChunkFolder,
+        chunks: &[BlobName],
+        report: impl Fn(u64),
+    ) -> Result<PathBuf, ClientError> {
+        for (number, chunk) in chunks.iter().enumerate() {
+            let is_missing = !self.written.lock().contains(&number);
+            if is_missing {
+                let sealed = folder.get(chunk)?.ok_or_else(|| FileFault::Gone { name: self.name.clone() })?;
+                self.write(number, &sealed)?;
+            }
+            if is_missing || number + 1 == chunks.len() {
+                report(self.bytes_in(number + 1));
+            }
+        }
+        Ok(self.draft.finish(&self.target, self.is_numbered).map_err(|why| unwritable(&self.target, &why))?)
+    }
+
+    /// Returns the length of the content in the first chunks.
+    fn bytes_in(&self, chunks: usize) -> u64 {
+        self.size.min(chunks as u64 * BLOB_CHUNK as u64)
     }
 }
 
@@ -51,35 +112,40 @@ fn unwritable(target: &Path, why: &std::io::Error) -> FileFault {
     }
 }
 
-/// Decrypts a file whose chunks are in the folder. Returns where it is. `report` gets the bytes that are done. Blocks.
-///
-/// The file appears under its name only when it is complete.
-pub(crate) fn save(
-    folder: &ChunkFolder,
-    file: &StoredFile,
-    chunks: &[BlobName],
-    to: &SaveTo,
-    report: impl Fn(u64),
-) -> Result<PathBuf, ClientError> {
-    let (target, mut draft) = to.begin(file)?;
-    let unwritable = |why| unwritable(&target, &why);
-    let damaged = || FileFault::Damaged { name: file.name.clone() };
-    let opener = BlobOpener::new(&file.secret.0, file.size).ok_or_else(damaged)?;
-    let (mut done, mut flushed) = (0, 0);
-    for (number, chunk) in chunks.iter().enumerate() {
-        let sealed = folder.get(chunk)?.ok_or_else(|| FileFault::Gone { name: file.name.clone() })?;
-        let mut content = opener.chunk(number, &sealed).ok_or_else(damaged)?;
-        draft.file.write_all(&content).map_err(unwritable)?;
-        done += content.len() as u64;
-        // `Zeroizing` would wipe it byte by byte, and twice.
-        content.fill(0);
-        zeroize::optimization_barrier(std::mem::take(&mut *content).as_slice());
-        if done - flushed >= FLUSH_AFTER {
-            draft.file.sync_data().map_err(unwritable)?;
-            flushed = done;
-        }
-        report(done);
+#[cfg(test)]
+mod tests {
+    use posthouse_crypto::{BlobSealer, BlobSecret};
+    use posthouse_spec::blob::BlobShape;
+
+    use super::*;
+
+    #[test]
+    fn a_file_gets_its_name_only_with_all_its_chunks_in_whatever_order() {
+        let content: Vec<u8> = (0..2 * BLOB_CHUNK + 5).map(|at| (at % 251) as u8).collect();
+        let (secret, size) = (BlobSecret::generate(&mut rand::rng()), content.len() as u64);
+        let mut sealer = BlobSealer::new(secret.clone(), BlobShape::of_file(size).unwrap());
+        let chunks: Vec<_> =
+            content.chunks(BLOB_CHUNK).map(|part| sealer.next_chunk(part).unwrap()).collect();
+        let names: Vec<_> = chunks.iter().map(|chunk| chunk.name).collect();
+        let home = tempfile::tempdir().unwrap();
+        let (target, folder) = (home.path().join("film"), ChunkFolder::new(home.path().join("files")));
+        let saving = Saving {
+            draft: Draft::create(&target).unwrap(),
+            target: target.clone(),
+            is_numbered: false,
+            name: "film".to_owned(),
+            size,
+            opener: BlobOpener::new(&secret, size).unwrap(),
+            written: Mutex::default(),
+        };
+        saving.write(2, &chunks[2].bytes).unwrap();
+        saving.write(0, &chunks[0].bytes).unwrap();
+        assert!(matches!(saving.write(1, &chunks[0].bytes), Err(FileFault::Damaged { .. })));
+        assert_eq!(saving.finish(&folder, &names, drop).unwrap_err().code(), "file-gone");
+        assert!(!target.exists());
+
+        folder.put(&names[1], &chunks[1].bytes).unwrap();
+        assert_eq!(saving.finish(&folder, &names, drop).unwrap(), target);
+        assert!(std::fs::read(target).unwrap() == content);
     }
-    let is_numbered = matches!(to, SaveTo::Folder(_));
-    Ok(draft.finish(&target, is_numbered).map_err(unwritable)?)
 }

@@ -105,7 +105,11 @@ pub(super) async fn take_in(
 ) -> Result<MailboxSeq, ClientError> {
     let mut tx = ClientTx::begin(context).await?;
     let cursor = owner::positions(tx.vault.db()?)?.cursor;
-    tx.vault.read_ahead(if pushes.len() < MIN_READ_AHEAD { Vec::new() } else { messages_ahead(pushes, cursor) });
+    tx.vault.read_ahead(if pushes.len() < MIN_READ_AHEAD {
+        Vec::new()
+    } else {
+        messages_ahead(pushes, cursor)
+    });
     loop {
         let cursor = take_some(context, emitter, held, tx, &mut pushes).await?;
         if pushes.is_empty() {

@@ -88,7 +88,12 @@ async fn an_undecryptable_message_is_reported() {
 }
 
 /// Returns enough texts for a batch that another thread decrypts in several steps, with their deliveries.
-async fn many_letters(world: &World, from: &Person, to: &Person, prefix: &str) -> (Vec<Option<String>>, Vec<Delivery>) {
+async fn many_letters(
+    world: &World,
+    from: &Person,
+    to: &Person,
+    prefix: &str,
+) -> (Vec<Option<String>>, Vec<Delivery>) {
     let texts: Vec<String> = (0..30).map(|number| format!("{prefix} {number}")).collect();
     let texts: Vec<&str> = texts.iter().map(String::as_str).collect();
     (some(&texts), letters(world, from, to, &texts).await)
@@ -136,18 +141,16 @@ async fn a_large_batch_uses_up_its_keys_in_memory_and_on_the_disk() {
 async fn a_message_that_was_decrypted_ahead_keeps_its_key_unless_it_is_taken() {
     let world = World::new();
     let (alice, bob, founded) = friends(&world).await;
-    let interruptions: [fn(&mut Tx<'_>, &RoomId) -> bool; 3] = [
-        |_, _| false,
-        |tx, room| tx.room(room).is_ok(),
-        |tx, _| tx.keys_with_packages().is_ok(),
-    ];
+    let interruptions: [fn(&mut Tx<'_>, &RoomId) -> bool; 3] =
+        [|_, _| false, |tx, room| tx.room(room).is_ok(), |tx, _| tx.keys_with_packages().is_ok()];
     for interrupt in interruptions {
         let items = letters(&world, &alice, &bob, &["zero", "one", "two"]).await;
         let messages = [0, 1, 2].map(|at| match &items[at] {
             Delivery::Message(message) => message.clone(),
             _ => unreachable!("a message"),
         });
-        let sealed = (0..).zip(messages.clone()).map(|(seq, message)| Sealed { seq: MailboxSeq(seq), message });
+        let sealed =
+            (0..).zip(messages.clone()).map(|(seq, message)| Sealed { seq: MailboxSeq(seq), message });
         let mut tx = bob.context().vault.begin().await.expect("a transaction");
         tx.read_ahead(sealed.collect());
         tx.advance_to(MailboxSeq(0)).await;

@@ -437,7 +437,9 @@ impl Tx<'_> {
         }
         let mut lent = BTreeMap::new();
         for sealed in &planned {
-            lent.extend(open.rooms.remove(&sealed.message.room).map(|room| (room.id(), room.lend(&open.keys))));
+            lent.extend(
+                open.rooms.remove(&sealed.message.room).map(|room| (room.id(), room.lend(&open.keys))),
+            );
         }
         open.ahead = ReadAhead::start(lent, planned);
     }

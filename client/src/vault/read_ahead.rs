@@ -64,7 +64,8 @@ impl ReadAhead {
 
     /// Returns the result for the current item, if that is this message. The caller must accept it.
     pub(super) fn take(&mut self, message: &MessageDelivery) -> Option<Decrypted> {
-        self.current.take_if(|current| self.lent.contains(&message.room) && current.sealed.message == *message)
+        self.current
+            .take_if(|current| self.lent.contains(&message.room) && current.sealed.message == *message)
     }
 
     /// Ends the loan of a room, if there is one.

@@ -32,7 +32,12 @@ impl Keys {
     /// rows are reported when a room that needs them is loaded.
     #[must_use]
     pub fn load(rows: impl Iterator<Item = (Vec<u8>, Vec<u8>)>) -> Self {
-        Self::of(Tables { kept: group_rows(rows), layers: vec![Layer::new()], subject: None, is_partial: false })
+        Self::of(Tables {
+            kept: group_rows(rows),
+            layers: vec![Layer::new()],
+            subject: None,
+            is_partial: false,
+        })
     }
 
     /// Returns keys with only these values. Reading another one fails, because it must not be taken to be absent.

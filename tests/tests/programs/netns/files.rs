@@ -18,15 +18,15 @@ use tokio::process::{Child, ChildStdout};
 /// Environment variable with the size of the file, in MiB.
 const SIZE: &str = "POSTHOUSE_FILE_MIB";
 /// Default size of the file, in MiB.
-const DEFAULT_MIB: u64 = 24;
+const DEFAULT_MIB: u64 = 40;
 /// Maximum bytes of IP packets that are sent for each byte of the file, with the lost ones. Loss and the headers of IP,
 /// UDP and QUIC alone make 1.098.
 const MOST: f64 = 1.1;
 /// Size of the header of an Ethernet frame, bytes.
 const ETHERNET_HEADER: u64 = 14;
-/// Maximum size of what passes twice, in MiB. Four chunks of 1 MiB are on their way at once, and the restart of either relay loses
+/// Maximum size of what passes twice, in MiB. Eight chunks of 1 MiB are on their way at once, and the restart of either relay loses
 /// what has arrived of them. To begin again at any of the restarts would cost more.
-const TWICE_MIB: u64 = 2 * 4;
+const TWICE_MIB: u64 = 2 * 8;
 /// The lowest value of `nice`.
 const HIGHEST_PRIORITY: i32 = -20;
 /// Maximum time without any progress.
