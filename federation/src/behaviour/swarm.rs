@@ -82,7 +82,7 @@ pub(crate) struct Behaviour {
     limits: connection_limits::Behaviour,
     /// Disabled if the size of the memory is unknown.
     pub(crate) memory: Toggle<memory_connection_limits::Behaviour>,
-    address_rate_limit: AddressRateLimit,
+    pub(crate) address_rate_limit: AddressRateLimit,
     pub(crate) dial_policy: DialPolicy,
     ping: ping::Behaviour,
     pub(crate) streams: Streams,

@@ -147,7 +147,7 @@ impl InboundServer {
         }
         broken.refuse(Protocol::Hello, version).await;
         if rule == PeerRule::CutOff {
-            self.network.close(connection).await;
+            self.network.expel(connection).await;
         }
     }
 
@@ -219,7 +219,7 @@ impl InboundServer {
             self.penalize(&session.domain, rule, times).await;
         } else if self.peers.record_early_violation(connection, times) {
             tracing::warn!(%connection, "an unknown peer broke too many rules; its connection is closed");
-            self.network.close(connection).await;
+            self.network.expel(connection).await;
         }
     }
 

@@ -51,6 +51,7 @@ pub(crate) enum Command {
     Dial { peer: PeerId, addresses: Vec<Multiaddr>, dial: PendingDial },
     Open { peer: PeerId, connection: ConnectionId, protocol: Protocol, reply: OpenReply },
     Close(ConnectionId),
+    Expel(ConnectionId),
     Admit(PeerId),
     Reserve { address: Multiaddr, reply: ReserveReply },
     Test(Vec<Multiaddr>),
@@ -111,6 +112,11 @@ impl Network {
     pub(crate) async fn close(&self, connection: ConnectionId) {
         // If the swarm task has ended, all connections are closed.
         let _ = self.commands.send(Command::Close(connection)).await;
+    }
+
+    /// Closes a connection that has broken rules, and makes its address wait longer for new ones.
+    pub(crate) async fn expel(&self, connection: ConnectionId) {
+        let _ = self.commands.send(Command::Expel(connection)).await;
     }
 
     /// Enables the behaviours for known relays, after a node has completed hello.
@@ -217,6 +223,10 @@ impl SwarmTask {
                 self.swarm.behaviour_mut().streams.open(peer, connection, protocol, reply);
             }
             Command::Close(connection) => {
+                self.swarm.close_connection(connection);
+            }
+            Command::Expel(connection) => {
+                self.swarm.behaviour_mut().address_rate_limit.expel(connection);
                 self.swarm.close_connection(connection);
             }
             Command::Dial { peer, addresses, dial } => self.dial(peer, addresses, dial),

@@ -156,9 +156,9 @@ pub(super) async fn penalize_gossip(
     }
 }
 
-/// Closes all connections with a relay.
+/// Closes all connections with a relay that is cut off.
 pub(super) async fn disconnect(peers: &Peers, network: &Network, domain: &Domain) {
     for connection in peers.connections_of(|other| other == domain) {
-        network.close(connection).await;
+        network.expel(connection).await;
     }
 }
