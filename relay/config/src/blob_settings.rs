@@ -9,6 +9,8 @@ pub struct BlobSettings {
     pub quota: u64,
     /// Bytes of all files, including cached ones of other relays.
     pub total: u64,
+    /// The last part of the space that is reserved for accounts with few files, percent.
+    pub reserve_percent: u8,
     /// Bytes that must stay free on the disk.
     pub min_free: u64,
     /// Days for which a file is kept.

@@ -32,6 +32,8 @@ pub struct MediaConfig {
     pub quota_mb_per_account: u64,
     /// GiB of all files.
     pub total_gb: u64,
+    /// The last part of the space that is reserved for accounts with few files, percent.
+    pub reserve_percent: u8,
     /// GiB that stay free on the disk.
     pub min_free_gb: u64,
     /// Days for which a file is kept.
@@ -60,6 +62,7 @@ impl Default for MediaConfig {
             max_file_mb: 4096,
             quota_mb_per_account: 8192,
             total_gb: 32,
+            reserve_percent: 25,
             min_free_gb: 2,
             days: None,
             cache_days: 7,
@@ -104,10 +107,15 @@ impl MediaConfig {
             let fix = "set it to 1 or more; to turn off file storage, set media.total_gb = 0";
             problems.push(Problem::new(*key, "with 0, no one could send a file", fix));
         }
+        if self.reserve_percent > 100 {
+            let fix = "set it to a number from 0 to 100";
+            problems.push(Problem::new("media.reserve_percent", "it is more than all the space", fix));
+        }
         let limits = BlobSettings {
             max_file: self.max_file_mb.saturating_mul(MIB),
             quota: self.quota_mb_per_account.saturating_mul(MIB),
             total: self.total_gb.saturating_mul(GIB),
+            reserve_percent: self.reserve_percent,
             min_free: self.min_free_gb.saturating_mul(GIB),
             days,
             cache_days: self.cache_days,

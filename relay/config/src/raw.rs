@@ -96,6 +96,8 @@ pub struct HttpConfig {
     pub trusted_proxies: Vec<String>,
     /// Maximum number of open WebSocket connections.
     pub max_connections: u32,
+    /// MiB that the buffers of all HTTP/2 connections may hold.
+    pub buffers_mb: u32,
 }
 
 /// The other relays.
@@ -139,6 +141,8 @@ pub struct LimitsConfig {
     pub messages_per_minute: u32,
     /// New chats and groups per hour by one account; 0 for the limit of claims.
     pub new_chats_per_hour: u32,
+    /// Chats and groups that one account may create in total; 0 for no limit.
+    pub chats_per_account: u32,
     /// Connections from one address at once, beside those of devices that are logged in.
     pub connections_per_address: u32,
     /// Messages that may wait for one other relay.
@@ -207,6 +211,7 @@ impl Default for HttpConfig {
             metrics_token: None,
             trusted_proxies: vec!["auto".into()],
             max_connections: 10_000,
+            buffers_mb: 512,
         }
     }
 }
@@ -236,6 +241,7 @@ impl Default for LimitsConfig {
             claims_per_minute: 120,
             messages_per_minute: 0,
             new_chats_per_hour: 0,
+            chats_per_account: 50_000,
             connections_per_address: 1000,
             outbox_items_per_relay: MAX_OUTBOX_ITEMS,
             outbox_mb_per_relay: MAX_OUTBOX_BYTES / MIB,

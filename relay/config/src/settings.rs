@@ -30,6 +30,8 @@ use crate::storage::StorageConfig;
 
 /// Maximum retention, days: ten years.
 const MAX_RETENTION_DAYS: u64 = 3650;
+/// Minimum of `http.buffers_mb`. One download can hold a few MiB.
+const MIN_BUFFERS_MB: u32 = 16;
 
 /// Who may register.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -68,6 +70,8 @@ pub struct HttpSettings {
     pub trusted_proxies: TrustedProxies,
     /// Maximum number of open WebSocket connections.
     pub max_connections: u32,
+    /// Maximum bytes in the buffers of all HTTP/2 connections.
+    pub buffers: usize,
     /// Maximum number of connections from one address, beside those of devices that are logged in.
     pub connections_per_address: u32,
 }
@@ -80,6 +84,7 @@ impl fmt::Debug for HttpSettings {
             .field("metrics_token", &self.metrics_token.as_ref().map(|_| "secret"))
             .field("trusted_proxies", &self.trusted_proxies)
             .field("max_connections", &self.max_connections)
+            .field("buffers", &self.buffers)
             .field("connections_per_address", &self.connections_per_address)
             .finish()
     }
@@ -98,6 +103,8 @@ pub struct Rates {
     pub messages: u32,
     /// New rooms by one account in an hour; 0 for the limit of claims.
     pub new_rooms_per_hour: u32,
+    /// Rooms that one account may create in total; 0 for no limit.
+    pub rooms_per_account: u32,
 }
 
 /// The validated configuration.
@@ -296,6 +303,13 @@ impl Config {
                 "set it to 1 or more",
             );
         }
+        if self.http.buffers_mb < MIN_BUFFERS_MB {
+            form.wrong(
+                "http.buffers_mb",
+                "it is too small for the transfer of a file",
+                format!("set it to {MIN_BUFFERS_MB} or more"),
+            );
+        }
         // Only a proxy on this machine reaches a loopback address. A private address in its header is that of a client.
         let is_local = listen.is_some_and(|listen| listen.ip().is_loopback());
         let proxies = self.http.trusted_proxies.iter().flat_map(|entry| match entry.as_str() {
@@ -327,6 +341,7 @@ impl Config {
             metrics_token: self.http.metrics_token.clone(),
             trusted_proxies: proxies.ok()?,
             max_connections: self.http.max_connections,
+            buffers: usize::try_from(u64::from(self.http.buffers_mb) * MIB).unwrap_or(usize::MAX),
             connections_per_address: self.limits.connections_per_address,
         })
     }
@@ -386,6 +401,7 @@ impl Config {
             claims: limits.claims_per_minute,
             messages: limits.messages_per_minute,
             new_rooms_per_hour: limits.new_chats_per_hour,
+            rooms_per_account: limits.chats_per_account,
         };
         let each = [
             ("limits.registrations_per_minute", rates.registrations),

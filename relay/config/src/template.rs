@@ -145,7 +145,9 @@ mod tests {
         sorted.sort();
         assert_eq!(sorted, known);
         assert!(described().iter().all(|(.., comment)| !comment.is_empty()));
-        assert_eq!(with_values(Path::new("relay.toml"), &Config::default()).unwrap(), EXAMPLE);
+        let mut new = Config::default();
+        new.http.trusted_proxies.clear();
+        assert_eq!(with_values(Path::new("relay.toml"), &new).unwrap(), EXAMPLE);
     }
 
     #[test]

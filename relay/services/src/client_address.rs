@@ -74,6 +74,11 @@ impl ClientAddress {
     }
 }
 
+/// Checks whether a request names a client, but comes from an address that is not trusted to do so.
+pub(crate) fn is_from_unnamed_proxy(ip: IpAddr, headers: &HeaderMap, proxies: &TrustedProxies) -> bool {
+    (headers.contains_key(X_FORWARDED_FOR) || headers.contains_key(FORWARDED)) && !proxies.trusts(ip)
+}
+
 /// Returns the first address that is not a trusted proxy, starting with the nearest entry.
 /// Returns `None` if there are no entries.
 fn nearest_untrusted(

@@ -17,7 +17,7 @@ pub const HTTP_REFUSALS: &str = "posthouse_http_refusals_total";
 pub const REQUESTS: &str = "posthouse_http_requests_total";
 /// Duration of requests in seconds, by route.
 pub const REQUEST_SECONDS: &str = "posthouse_http_request_seconds";
-/// Connections that were closed at once because there were too many.
+/// Connections that were closed because there were too many, or because their buffers were too large.
 pub const TURNED_AWAY: &str = "posthouse_connections_turned_away_total";
 /// Time at which the certificate for clients expires, seconds since 1970.
 pub const CERTIFICATE_EXPIRY: &str = "posthouse_certificate_expiry_timestamp_seconds";
@@ -257,7 +257,11 @@ fn describe() {
     describe_counter!(WAKES, Unit::Count, "Wake-ups for devices, by outcome: sent, gone or failed.");
     describe_counter!(REQUESTS, Unit::Count, "Requests answered, by route and status.");
     describe_histogram!(REQUEST_SECONDS, Unit::Seconds, "Duration of requests, by route.");
-    describe_counter!(TURNED_AWAY, Unit::Count, "Connections closed at once because there were too many.");
+    describe_counter!(
+        TURNED_AWAY,
+        Unit::Count,
+        "Connections closed because of their number or their buffers."
+    );
     describe_gauge!(SOCKETS, Unit::Count, "Open WebSocket connections of clients.");
     describe_gauge!(NODE_SOCKETS, Unit::Count, "Open WebSocket connections of clients at this node.");
     describe_gauge!(OWNER, "1 if this node is the owner, otherwise 0.");

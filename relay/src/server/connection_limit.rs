@@ -5,7 +5,7 @@
 //! one address can have only a few connections without an answered request. WebSocket connections
 //! of devices do not count for their address, because an office may have thousands of devices
 //! behind one address. Trusted proxies are exempt from the limits by address, because they forward
-//! all clients.
+//! all clients. The buffers of all HTTP/2 connections have a total.
 
 use std::future::{Ready, ready};
 use std::io;
@@ -15,11 +15,15 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::task::{Context, Poll};
 use std::time::Duration;
 
-use axum::http::{Request, Response, StatusCode};
+use axum::BoxError;
+use axum::body::{Body, Bytes, HttpBody};
+use axum::http::{Request, StatusCode, Version};
+use axum::response::Response;
 use axum_server::accept::Accept;
 use futures::future::BoxFuture;
 use parking_lot::Mutex;
 use posthouse_relay_config::{HttpSettings, TrustedProxies};
+use posthouse_relay_services::budget::http2::{Http2Connection, Http2Memory};
 use posthouse_relay_services::budget::shares::{Share, Shares};
 use posthouse_relay_services::client_address::AddressBlock;
 use posthouse_relay_services::metrics::TURNED_AWAY;
@@ -37,12 +41,13 @@ const EXTRA_CONNECTIONS: usize = 1024;
 const UNANSWERED_ONE_IN: u32 = 4;
 /// Maximum number of connections from one address to a port that serves only short requests.
 const SHORT_PER_ADDRESS: u32 = 128;
+/// Maximum bytes in the HTTP/2 buffers of such a port.
+const SHORT_BUFFERS: usize = 16 * 1024 * 1024;
 
 /// Accepts or closes new connections.
-#[derive(Debug, Clone)]
+#[derive(Clone)]
 pub(super) struct ConnectionLimit(Arc<Limits>);
 
-#[derive(Debug)]
 struct Limits {
     permits: Arc<Semaphore>,
     proxies: TrustedProxies,
@@ -50,6 +55,7 @@ struct Limits {
     by_address: Arc<Shares<AddressBlock>>,
     /// Connections without an answered request, by address.
     unanswered: Arc<Shares<AddressBlock>>,
+    buffers: Arc<Http2Memory>,
     /// Maximum time until the first request arrives.
     first_request_timeout: Duration,
 }
@@ -61,6 +67,7 @@ impl ConnectionLimit {
         Self::with(
             all,
             settings.connections_per_address,
+            settings.buffers,
             settings.trusted_proxies.clone(),
             first_request_timeout,
         )
@@ -68,12 +75,19 @@ impl ConnectionLimit {
 
     /// Creates the limits of a port that serves only short requests.
     pub(super) fn for_short_requests(proxies: TrustedProxies, first_request_timeout: Duration) -> Self {
-        Self::with(EXTRA_CONNECTIONS, SHORT_PER_ADDRESS, proxies, first_request_timeout)
+        Self::with(EXTRA_CONNECTIONS, SHORT_PER_ADDRESS, SHORT_BUFFERS, proxies, first_request_timeout)
     }
 
-    fn with(all: usize, each: u32, proxies: TrustedProxies, first_request_timeout: Duration) -> Self {
+    fn with(
+        all: usize,
+        each: u32,
+        buffers: usize,
+        proxies: TrustedProxies,
+        first_request_timeout: Duration,
+    ) -> Self {
         Self(Arc::new(Limits {
             permits: Arc::new(Semaphore::new(all)),
+            buffers: Http2Memory::new(buffers, proxies.clone()),
             proxies,
             by_address: Shares::new(each as usize, all),
             unanswered: Shares::new(each.div_ceil(UNANSWERED_ONE_IN) as usize, all),
@@ -86,8 +100,14 @@ impl ConnectionLimit {
         let limits = &self.0;
         let permit = Arc::clone(&limits.permits).try_acquire_owned().map_err(|_| full())?;
         let from = stream.peer_addr()?.ip();
+        let buffers = limits.buffers.connection(from);
+        let state = |shares| ConnectionState {
+            has_request: AtomicBool::new(false),
+            shares: Mutex::new(shares),
+            buffers,
+        };
         if limits.proxies.trusts(from) {
-            return Ok((permit, ConnectionState::default()));
+            return Ok((permit, state(CountedShares::Free)));
         }
         let from = AddressBlock::from(from);
         let shares =
@@ -95,13 +115,7 @@ impl ConnectionLimit {
                 tracing::debug!(%from, "an address has the maximum number of connections");
                 full()
             })?;
-        Ok((
-            permit,
-            ConnectionState {
-                has_request: AtomicBool::new(false),
-                shares: Mutex::new(CountedShares::Unanswered(shares)),
-            },
-        ))
+        Ok((permit, state(CountedShares::Unanswered(shares))))
     }
 }
 
@@ -127,10 +141,10 @@ impl<S> Accept<TcpStream, S> for ConnectionLimit {
 }
 
 /// The state of a connection.
-#[derive(Debug, Default)]
 struct ConnectionState {
     has_request: AtomicBool,
     shares: Mutex<CountedShares>,
+    buffers: Arc<Http2Connection>,
 }
 
 /// What a connection counts towards the limits of its address.
@@ -158,20 +172,22 @@ impl ConnectionState {
 }
 
 /// The HTTP service of a connection, which updates the connection's state.
-#[derive(Debug, Clone)]
+#[derive(Clone)]
 pub(super) struct TrackedService<S> {
     service: S,
     state: Arc<ConnectionState>,
 }
 
-impl<S, B, R> Service<Request<B>> for TrackedService<S>
+impl<S, B> Service<Request<B>> for TrackedService<S>
 where
-    S: Service<Request<B>, Response = Response<R>>,
+    S: Service<Request<Body>, Response = Response>,
     S::Future: Send + 'static,
+    B: HttpBody<Data = Bytes> + Send + 'static,
+    B::Error: Into<BoxError>,
 {
-    type Response = Response<R>;
+    type Response = Response;
     type Error = S::Error;
-    type Future = BoxFuture<'static, Result<Response<R>, S::Error>>;
+    type Future = BoxFuture<'static, Result<Response, S::Error>>;
 
     fn poll_ready(&mut self, cx: &mut Context<'_>) -> Poll<Result<(), S::Error>> {
         self.service.poll_ready(cx)
@@ -179,17 +195,27 @@ where
 
     fn call(&mut self, request: Request<B>) -> Self::Future {
         self.state.has_request.store(true, Ordering::Release);
+        let request = request.map(Body::new);
+        // An HTTP/1 connection has one request at a time, and buffers of a fixed size.
+        let (request, stream) = if request.version() == Version::HTTP_2 {
+            let (request, stream) = self.state.buffers.charge(request);
+            (request, Some(stream))
+        } else {
+            (request, None)
+        };
         let (answer, state) = (self.service.call(request), Arc::clone(&self.state));
         Box::pin(async move {
             let answer = answer.await?;
             state.answered(answer.status());
-            Ok(answer)
+            Ok(match stream {
+                Some(stream) => stream.answer(answer),
+                None => answer,
+            })
         })
     }
 }
 
 /// An accepted connection.
-#[derive(Debug)]
 pub(super) struct LimitedStream {
     stream: TcpStream,
     /// The time limit for the first request.
@@ -227,13 +253,15 @@ impl AsyncRead for LimitedStream {
         if self.is_overdue(cx) {
             return Poll::Ready(Err(io::ErrorKind::TimedOut.into()));
         }
-        Pin::new(&mut self.stream).poll_read(cx, buf)
+        let polled = Pin::new(&mut self.stream).poll_read(cx, buf);
+        self.state.buffers.unless_closed(cx, polled)
     }
 }
 
 impl AsyncWrite for LimitedStream {
     fn poll_write(mut self: Pin<&mut Self>, cx: &mut Context<'_>, bytes: &[u8]) -> Poll<io::Result<usize>> {
-        Pin::new(&mut self.stream).poll_write(cx, bytes)
+        let polled = Pin::new(&mut self.stream).poll_write(cx, bytes);
+        self.state.buffers.unless_closed(cx, polled)
     }
 
     fn poll_flush(mut self: Pin<&mut Self>, cx: &mut Context<'_>) -> Poll<io::Result<()>> {
@@ -249,7 +277,8 @@ impl AsyncWrite for LimitedStream {
         cx: &mut Context<'_>,
         slices: &[io::IoSlice<'_>],
     ) -> Poll<io::Result<usize>> {
-        Pin::new(&mut self.stream).poll_write_vectored(cx, slices)
+        let polled = Pin::new(&mut self.stream).poll_write_vectored(cx, slices);
+        self.state.buffers.unless_closed(cx, polled)
     }
 
     fn is_write_vectored(&self) -> bool {
@@ -277,6 +306,9 @@ mod tests {
 
     /// An HTTP/2 frame with `GET /`, encoded with HPACK.
     const HTTP2_REQUEST: &[u8] = b"\0\0\x06\x01\x05\0\0\0\x01\x82\x86\x84\x41\x01a";
+
+    /// The preface with settings that give each stream a window of 0, so that no answer can be sent.
+    const HTTP2_STALLED: &[u8] = b"PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n\0\0\x06\x04\0\0\0\0\0\0\x04\0\0\0\0";
 
     /// Starts a server with connection limits and without trusted proxies.
     async fn server(
@@ -375,6 +407,61 @@ mod tests {
         }
         assert!(!is_answered(&mut connect([127, 0, 0, 2], address).await).await);
         assert!(is_answered(&mut connect([127, 0, 0, 3], address).await).await, "others are let in");
+        handle.shutdown();
+    }
+
+    /// Requests an answer without reading it. Returns the connection once the answer's headers have arrived, or `None` if it is closed.
+    async fn stall(from: [u8; 4], to: SocketAddr) -> Option<TcpStream> {
+        const HEADERS: u8 = 1;
+        let mut stream = connect(from, to).await;
+        stream.write_all(&[HTTP2_STALLED, HTTP2_REQUEST].concat()).await.unwrap();
+        let mut head = [0; 9];
+        while head[3] != HEADERS {
+            stream.read_exact(&mut head).await.ok()?;
+            stream.read_exact(&mut vec![0; u16::from_be_bytes([head[1], head[2]]).into()]).await.ok()?;
+        }
+        Some(stream)
+    }
+
+    #[tokio::test]
+    async fn stalled_answers_have_a_total_and_give_way_to_other_addresses() {
+        const ANSWER: usize = 300 * 1024;
+        // Each answer that is in memory holds a receiver.
+        let (sender, _) = tokio::sync::watch::channel(());
+        struct Answer(
+            Vec<u8>,
+            #[expect(dead_code, reason = "counts the answers")] tokio::sync::watch::Receiver<()>,
+        );
+        impl AsRef<[u8]> for Answer {
+            fn as_ref(&self) -> &[u8] {
+                &self.0
+            }
+        }
+        let answers = sender.clone();
+        let answer = move || ready(Bytes::from_owner(Answer(vec![7; ANSWER], answers.subscribe())));
+        let settings = HttpSettings { buffers: 1024 * 1024, ..Config::default().settings().unwrap().http };
+        let limit = ConnectionLimit::new(&settings, Duration::from_secs(600));
+        let listener = listen::tcp("tests", "none", (Ipv4Addr::LOCALHOST, 0).into()).unwrap();
+        let (address, handle) = (listener.local_addr().unwrap(), Handle::new());
+        let server = axum_server::from_tcp(listener).unwrap().handle(handle.clone()).acceptor(limit);
+        tokio::spawn(server.serve(Router::new().route("/", get(answer)).into_make_service()));
+
+        let mut stalled = Vec::new();
+        for _ in 0..3 {
+            stalled.push(stall([127, 0, 0, 2], address).await.unwrap());
+        }
+        for _ in 0..20 {
+            if let Some(mut stream) = stall([127, 0, 0, 2], address).await {
+                tokio::time::timeout(Duration::from_secs(20), rest(&mut stream)).await.expect("it is closed");
+            }
+        }
+        let other = stall([127, 0, 0, 3], address).await;
+        assert!(other.is_some(), "another address gets its answer");
+        tokio::time::timeout(Duration::from_secs(20), rest(&mut stalled[2])).await.expect("it gives way");
+        while sender.receiver_count() > 3 {
+            tokio::task::yield_now().await;
+        }
+        assert_eq!(sender.receiver_count(), 3, "only the newest connection of the first address is closed");
         handle.shutdown();
     }
 

@@ -7,6 +7,7 @@ use std::time::Duration;
 use axum_server::{Address, Server};
 use hyper_util::rt::TokioTimer;
 use posthouse_relay_config::Settings;
+use posthouse_relay_services::budget::http2::RECEIVE_WINDOW;
 use posthouse_spec::PublicKey;
 use socket2::{SockRef, TcpKeepalive};
 
@@ -100,6 +101,8 @@ pub(super) fn with_timeouts<A: Address, Acceptor>(
         .http2()
         .timer(TokioTimer::new())
         .max_concurrent_streams(MAX_HTTP2_STREAMS)
+        .initial_connection_window_size(RECEIVE_WINDOW)
+        .initial_stream_window_size(RECEIVE_WINDOW)
         .max_send_buf_size(HTTP2_SEND_BUFFER)
         .keep_alive_interval(timeouts.silence)
         .keep_alive_timeout(timeouts.answer);

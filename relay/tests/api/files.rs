@@ -247,3 +247,28 @@ async fn a_deleted_file_may_come_back_and_a_refused_one_may_not() {
     assert!(admin(Method::GET, "/media/roses.jpg").await.unwrap_err().contains("64 hexadecimal digits"));
     relay.close().await;
 }
+
+#[tokio::test]
+async fn the_last_space_is_reserved_for_accounts_with_few_files() {
+    const MIB: u64 = 1024 * 1024;
+    let relay =
+        TestRelay::start_with(|config| (config.media.total_gb, config.media.min_free_gb) = (1, 0)).await;
+    let (alice, bob) = (relay.register("alice").await, relay.register("bob").await);
+    // An announced file counts before it is uploaded.
+    let announce = async |token: &str, seed: u8, mib: u64| {
+        let chunks = BlobShape::of_content(mib * MIB).unwrap().chunks();
+        let (blob, chunks) = (BlobName::new([seed; 32]), Base64(vec![seed; chunks * BlobName::LEN]));
+        let body = json!({ "blob": blob, "length": mib * MIB, "token": "00".repeat(32), "chunks": chunks });
+        relay.post("/v1/blobs", Some(token), body).await
+    };
+    announce(&alice.token, 1, 704).await.ok();
+    let refused = announce(&alice.token, 2, 128).await;
+    assert!(refused.body.to_string().contains("nearly full"), "{}", refused.body);
+    refused.assert_error(429, "quota-exceeded");
+    announce(&bob.token, 3, 56).await.ok();
+    announce(&bob.token, 4, 16).await.assert_error(429, "quota-exceeded");
+    announce(&relay.register("carol").await.token, 5, 16).await.ok();
+    // An upload that has begun can be completed.
+    announce(&alice.token, 1, 704).await.ok();
+    relay.close().await;
+}

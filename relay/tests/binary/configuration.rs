@@ -168,6 +168,29 @@ fn init_overwrites_nothing_and_its_file_is_fine() {
 }
 
 #[test]
+fn a_new_configuration_trusts_no_proxy_and_check_says_when_one_is_missing() {
+    for (named, written) in [(None, "[]"), (Some("loopback"), "[\"loopback\"]")] {
+        let folder = tempfile::tempdir().unwrap();
+        let mut init = program(folder.path());
+        init.args([
+            "init",
+            "--domain",
+            "a.example",
+            "--listen",
+            "127.0.0.1:0",
+            "--peer-listen",
+            "127.0.0.1:0",
+        ]);
+        let made = init.envs(named.map(|named| ("POSTHOUSE_HTTP_TRUSTED_PROXIES", named))).output().unwrap();
+        assert!(made.status.success(), "{}", said(&made));
+        let file = std::fs::read_to_string(folder.path().join("relay.toml")).unwrap();
+        assert!(file.contains(&format!("\ntrusted_proxies = {written}\n")), "{file}");
+        let (_, text) = check(folder.path(), &file);
+        assert_eq!(text.contains("add \"loopback\""), named.is_none(), "{text}");
+    }
+}
+
+#[test]
 fn the_data_of_a_real_domain_is_not_served_without_its_configuration() {
     let folder = tempfile::tempdir().unwrap();
     let serve = ["serve", "--data", "data", "--listen", "127.0.0.1:0", "--peer-listen", "127.0.0.1:0"];

@@ -106,6 +106,27 @@ async fn a_log_that_cannot_be_written_harms_nothing() {
 }
 
 #[tokio::test]
+async fn the_log_names_a_proxy_that_a_new_configuration_does_not_trust() {
+    let folder = tempfile::tempdir().unwrap();
+    let made = program(folder.path(), &["init"]).args(FREE).output().unwrap();
+    assert!(made.status.success(), "{}", said(&made));
+    let log = folder.path().join("log");
+    let relay =
+        RelayProcess::start(folder.path(), &["--config", "relay.toml"], File::create(&log).unwrap().into());
+    for _ in 0..2 {
+        let request = relay.web.post(format!("{}/v1/challenges", relay.fact("http")));
+        request.header("x-forwarded-for", "203.0.113.1").send().await.unwrap();
+    }
+    assert!(relay.end().success());
+    assert_eq!(
+        lines(&log).matches("add \"127.0.0.1\" to http.trusted_proxies").count(),
+        1,
+        "{}",
+        lines(&log)
+    );
+}
+
+#[tokio::test]
 async fn a_log_that_is_not_read_harms_nothing() {
     let folder = tempfile::tempdir().unwrap();
     let (mut reader, mut writer) = std::io::pipe().unwrap();

@@ -223,6 +223,10 @@ fn init(options: &Options) -> anyhow::Result<ExitCode> {
     if !options.names_data() {
         loaded.config.data = config::default_data(&path);
     }
+    // The built-in default keeps existing configurations working that do not name their proxy.
+    if !loaded.origins.contains_key("http.trusted_proxies") {
+        loaded.config.http.trusted_proxies.clear();
+    }
     options::take_domain(&mut loaded, None);
     let config = loaded.config;
     config.settings()?;

@@ -11,7 +11,7 @@ use posthouse_relay_config::identity::keys::OrderingKey;
 use posthouse_relay_config::{DirectorySettings, Registration, Settings};
 use posthouse_relay_store::{Store, StoreError};
 use posthouse_spec::client::Refusal;
-use posthouse_spec::{AccountId, Domain, Millis};
+use posthouse_spec::{AccountId, Domain, Millis, RoomId};
 use tokio::sync::Semaphore;
 
 use super::allowances::Allowances;
@@ -80,6 +80,8 @@ pub(super) struct Limits {
     pub(super) colleague_claims: SharedRateLimiter<AccountId>,
     pub(super) directory: SharedRateLimiter<AccountId>,
     pub(super) new_rooms: SharedRateLimiter<AccountId>,
+    /// Rooms that one account may create in total; 0 for no limit.
+    rooms_per_account: u64,
     pub(super) reports: SharedRateLimiter<AccountId>,
     /// Events that were signed by a device of the account.
     pub(super) device_events: SharedRateLimiter<AccountId>,
@@ -141,6 +143,7 @@ impl Accounts {
                 0 => Rate::per_minute(rates.claims.into()),
                 limit => Rate::per_hour(limit.into()),
             }),
+            rooms_per_account: rates.rooms_per_account.into(),
             reports: SharedRateLimiter::new(Rate::per_hour(REPORTS_PER_HOUR)),
             device_events: SharedRateLimiter::new(Rate::per_hour(u64::from(DEVICE_EVENTS_PER_HOUR))),
             peers: SharedRateLimiter::new(Rate::per_minute(u64::from(
@@ -174,13 +177,22 @@ impl Accounts {
         self.0.network.domain()
     }
 
-    /// Counts a room that an account creates.
-    pub(crate) fn limit_new_rooms(&self, by: &AccountId) -> ApiResult<()> {
-        self.0
-            .limits
-            .new_rooms
-            .take(*by, self.now())
-            .map_err(|wait| ApiError::rate_limited("new rooms", wait))
+    /// Checks the rate and the total of the rooms that an account creates. Concurrent requests can pass the total together.
+    pub(crate) async fn limit_new_rooms(&self, by: &AccountId, room: RoomId) -> ApiResult<()> {
+        let Inner { store, limits, .. } = &*self.0;
+        limits.new_rooms.take(*by, self.now()).map_err(|wait| ApiError::rate_limited("new rooms", wait))?;
+        let (max, doing) = (limits.rooms_per_account, "counting the rooms of an account");
+        let is_below = max == 0 || store.created_rooms(by).await.map_err(store_failed(doing))? < max;
+        // A repeated request for the last permitted room must get the same answer.
+        if is_below || store.room(room).await.map_err(store_failed(doing))?.is_some() {
+            return Ok(());
+        }
+        // Not `quota-exceeded`, which the apps explain as a full file storage.
+        let detail = format!(
+            "this account has reached this relay's limit of {max} created chats and groups; ask the relay's \
+             administrator to raise limits.chats_per_account, or let someone else create the chat"
+        );
+        Err(ApiError::new(Refusal::Policy, detail))
     }
 
     pub(super) fn now(&self) -> Millis {

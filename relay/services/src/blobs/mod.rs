@@ -23,6 +23,7 @@ mod place;
 pub mod pull;
 mod reading;
 mod removal;
+mod reserve;
 pub mod service;
 mod small_uploads;
 mod sources;

@@ -20,6 +20,7 @@ use tokio_util::sync::CancellationToken;
 
 use super::deletion::{Deletion, Deletions};
 use super::place::Place;
+use super::reserve;
 use super::small_uploads::SmallUploads;
 use super::sources::Sources;
 use super::space::{Admissions, Reservations};
@@ -182,12 +183,19 @@ impl Blobs {
                 }
             }
         }
-        let quota = self.quota(&account).await?;
+        let mut quota = self.quota(&account).await?;
+        let share = if space.is_some() { self.share_of_reserve(&account).await? } else { None };
+        let share = share.filter(|share| *share < quota.account);
+        quota.account = share.unwrap_or(quota.account);
+        let admitted = |outcome| match (outcome, share) {
+            (KeepOutcome::AccountFull(used), Some(share)) => Err(reserve::refusal(used, share)),
+            _ => kept(outcome),
+        };
         if row.is_none() && lease.is_none() {
             let used = store.blob_usage(&account).await.map_err(store_failed(LIST))?;
             let used = used.saturating_add(small_uploads.bytes_of(&account));
             if used.saturating_add(new.bytes) > quota.account {
-                kept(KeepOutcome::AccountFull(used))?;
+                admitted(KeepOutcome::AccountFull(used))?;
             }
             if small_uploads.begin(account, &new, until) {
                 if let Some((reservation, _admission)) = space {
@@ -199,7 +207,7 @@ impl Blobs {
         let (blob, token, length) = (new.blob, new.token, new.length);
         if !is_known {
             let outcome = store.announce_blob(account, new, until, quota).await;
-            kept(outcome.map_err(store_failed(LIST))?)?;
+            admitted(outcome.map_err(store_failed(LIST))?)?;
         }
         if let Some((reservation, _admission)) = space {
             reservation.keep();

@@ -40,7 +40,7 @@ pub(super) async fn create(
     PathParam(room): PathParam<RoomId>,
     JsonBody(request): JsonBody<RoomCreate, MAX_CREATION_BODY>,
 ) -> ApiResult<Json<RoomResponse>> {
-    accounts.limit_new_rooms(&caller.account)?;
+    accounts.limit_new_rooms(&caller.account, room).await?;
     accounts.ensure_at_home(&caller.account).await?;
     let info = rooms.found(clock(), *caller, room, &request.group_info.0).await.map_err(refused)?;
     Ok(Json(room_response(info)))

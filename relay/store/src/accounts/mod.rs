@@ -7,6 +7,7 @@ pub(crate) mod announce;
 pub(crate) mod blocks;
 pub(crate) mod cards;
 pub(crate) mod checked_chains;
+mod created_rooms;
 pub(crate) mod data;
 pub(crate) mod deletions;
 pub(crate) mod devices;

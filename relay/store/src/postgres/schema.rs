@@ -22,6 +22,7 @@ const MIGRATIONS: &[(i64, &str)] = &[
     (34, include_str!("../../../migrations/postgres/0034_welcomes.sql")),
     (35, include_str!("../../../migrations/postgres/0035_exclusions.sql")),
     (36, include_str!("../../../migrations/postgres/0036_peer_versions.sql")),
+    (38, include_str!("../../../migrations/postgres/0038_created_rooms.sql")),
 ];
 /// The latest migration that this program knows.
 pub(crate) const VERSION: i64 = MIGRATIONS[MIGRATIONS.len() - 1].0;

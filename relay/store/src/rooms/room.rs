@@ -393,6 +393,10 @@ impl Tx {
         self.add_members(state.room, state.epoch, state.roster.entries()).await?;
         self.write_snapshot(state).await?;
         self.write_group_info(state, group_info).await?;
+        let founder = state.roster.entries().next().map(|founder| founder.account);
+        if let Some(founder) = founder {
+            self.count_created_room(&founder).await?;
+        }
         Ok(CreateRoomOutcome::Founded)
     }
 

@@ -278,3 +278,29 @@ fn decode(bytes: &[u8]) -> Result<Down> {
 fn base64(bytes: Vec<u8>) -> Base64 {
     Base64(bytes)
 }
+
+#[tokio::test]
+async fn an_account_creates_a_limited_number_of_rooms_until_the_operator_raises_it() -> Result<()> {
+    let mut network = Network::new()?;
+    let relay = network.add("a.localhost").await?;
+    relay.set_variable("POSTHOUSE_LIMITS_CHATS_PER_ACCOUNT", "2");
+    relay.start().await?;
+    let mut alice = TestDevice::register(relay, "alice").await?;
+    let mut bob = TestDevice::register(relay, "bob").await?;
+    let [first, second, third, of_bob] = [1, 2, 3, 4].map(|number| RoomId::new([number; 32]));
+    // Each of these requests is sent twice, and counts once.
+    alice.create_room(first, Suite::Classic).await?;
+    alice.create_room(second, Suite::Classic).await?;
+    relay.restart().await?;
+    let refused = alice.create_room_as(third, Suite::Classic).await?;
+    ensure!(
+        refused.status == 403 && refused.body.to_string().contains("chats_per_account"),
+        "{}",
+        refused.body
+    );
+    bob.create_room(of_bob, Suite::Classic).await?;
+    relay.set_variable("POSTHOUSE_LIMITS_CHATS_PER_ACCOUNT", "0");
+    relay.restart().await?;
+    alice.create_room(third, Suite::Classic).await?;
+    Ok(())
+}

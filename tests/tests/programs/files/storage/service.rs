@@ -29,6 +29,7 @@ const SETTINGS: BlobSettings = BlobSettings {
     max_file: 1 << 30,
     quota: 1 << 30,
     total: 1 << 30,
+    reserve_percent: 25,
     min_free: 0,
     days: 30,
     cache_days: 7,
