@@ -11,6 +11,8 @@ use crate::require::Requirement;
 /// A scenario: one kind of load on real relays.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
 pub(crate) enum Scenario {
+    /// Many people who chat as real clients do, with typing, receipts, commits and logins.
+    People,
     /// Pairs of users on one relay, in a closed loop.
     Pairs,
     /// Pairs of users on different relays, in a closed loop.
@@ -75,6 +77,7 @@ impl Scenario {
     /// Returns the stable name for output and command line.
     pub(crate) fn name(self) -> &'static str {
         match self {
+            Self::People => "people",
             Self::Pairs => "pairs",
             Self::Federation => "federation",
             Self::Latency => "latency",
@@ -110,6 +113,20 @@ impl Scenario {
     /// Returns the names of the figures for which `--require` can set a bound.
     pub(crate) fn figures(self) -> &'static [&'static str] {
         match self {
+            Self::People => &[
+                "delivered_per_s",
+                "relay_cpu_s_per_1000",
+                "cpu_us_per_message",
+                "relay_cpu_us_per_message",
+                "database_cpu_us_per_message",
+                "statements_per_message",
+                "receipts_arrived_per_message",
+                "rss_mib",
+                "p50_ms",
+                "p95_ms",
+                "p99_ms",
+                "cpu_us_per_message_ratio_to_baseline",
+            ],
             Self::Pairs | Self::Federation => {
                 &["delivered_per_s", "relay_cpu_s_per_1000", "p50_ms", "p95_ms", "p99_ms"]
             }
@@ -361,6 +378,12 @@ pub(crate) struct Args {
     /// Print one JSON object per line instead of a table.
     #[arg(long)]
     pub(crate) json: bool,
+    /// People with one device each, of whom a fifth is offline (people, compare).
+    #[arg(long, default_value_t = 10_000, value_parser = clap::value_parser!(u32).range(10..=28_000))]
+    pub(crate) population: u32,
+    /// Another build of the relay, which is measured in turns with this one (people).
+    #[arg(long, value_name = "FILE")]
+    pub(crate) baseline_relay: Option<PathBuf>,
     /// Pairs of users who chat (pairs, federation, flood, silent, media, calls, compare).
     #[arg(long, default_value_t = 100, value_parser = clap::value_parser!(u32).range(1..=4096))]
     pub(crate) pairs: u32,
@@ -368,7 +391,7 @@ pub(crate) struct Args {
     #[arg(long, default_value_t = 16, value_parser = clap::value_parser!(u64).range(1..=SUBMIT_WINDOW))]
     pub(crate) outstanding: u64,
     /// Length of the measurement in seconds, after a warm-up (pairs, federation, latency, distance,
-    /// fanout, compare; dead-peer, flood, silent, media, calls: of each turn).
+    /// fanout, compare; people, dead-peer, flood, silent, media, calls: of each turn).
     #[arg(long, default_value_t = 10, value_parser = clap::value_parser!(u64).range(1..=3600))]
     pub(crate) seconds: u64,
     /// Idle connections (idle, takeover, compare), or connections that never complete a request (silent).
@@ -393,11 +416,11 @@ pub(crate) struct Args {
     /// Messages per second to each of them, or of each pair (dead-peer, flood, silent, media, calls).
     #[arg(long, default_value_t = 4, value_parser = clap::value_parser!(u32).range(1..=1000))]
     pub(crate) rate: u32,
-    /// Messages per second of all pairs together (latency, distance).
-    #[arg(long, default_value_t = 200, value_parser = clap::value_parser!(u32).range(10..=100_000))]
-    pub(crate) per_second: u32,
+    /// Messages per second of all users together (people, compare: 1,000; latency, distance: 200).
+    #[arg(long, value_parser = clap::value_parser!(u32).range(10..=100_000))]
+    pub(crate) per_second: Option<u32>,
     /// Repetitions of the measurement: each without and with the disturbance (dead-peer, flood,
-    /// silent, media, calls), or of the whole (kill, cold, commit, commands, compare).
+    /// silent, media, calls), or of the whole (people, kill, cold, commit, commands, compare).
     #[arg(long, default_value_t = 3, value_parser = clap::value_parser!(u32).range(1..=100))]
     pub(crate) rounds: u32,
     /// Runs of each scenario, each on fresh relays. Figures are medians, lost messages are added
@@ -417,7 +440,7 @@ pub(crate) struct Args {
     #[arg(long, default_value_t = 20, value_parser = clap::value_parser!(u32).range(1..=1000))]
     pub(crate) replaced: u32,
     /// Relays of the group's members (room, default 10), or relays of which one sends to all others
-    /// (federation, distance, default 2).
+    /// (federation, distance, default 2), or relays whose people all have partners at others (people, default 1).
     #[arg(long, value_parser = clap::value_parser!(u32).range(1..=50))]
     pub(crate) relays: Option<u32>,
     /// Messages in the history that is searched (client).
@@ -477,8 +500,8 @@ pub(crate) struct Args {
     /// Connect clients to relays with TLS, as over a network (not in client, commands, compare and silent).
     #[arg(long)]
     pub(crate) tls: bool,
-    /// Keep the stores in this PostgreSQL database. Each relay leaves a schema in it. The CPU time of all PostgreSQL
-    /// processes on this machine counts as that of the relays.
+    /// Keep the stores in this PostgreSQL database. Each relay leaves a schema in it. The CPU time of that server
+    /// counts as that of the relays.
     #[arg(long, value_name = "URL")]
     pub(crate) store: Option<String>,
     /// Nodes of each relay. With more than one, all clients connect to a node that is not the owner.

@@ -33,7 +33,7 @@ const SERIES: [Series; 5] = [
         cost_of: "CPU ms a message",
         scenario: Scenario::Latency,
         steps: &[20, 200, 2000, 20_000],
-        set: |args, messages| args.per_second = messages,
+        set: |args, messages| args.per_second = Some(messages),
         cost: |row| row.relay_cpu_s_per_1000,
     },
     Series {

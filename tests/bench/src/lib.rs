@@ -23,6 +23,7 @@ mod growth;
 mod local_group;
 mod machine;
 mod media;
+mod mix;
 mod paced_load;
 mod plan;
 mod relay;

@@ -55,17 +55,18 @@ pub(crate) fn cpu_seconds(pid: u32) -> Result<f64> {
     let of_process = ticks(&stat)
         .map(|ticks| ticks / TICKS_PER_SECOND)
         .with_context(|| format!("{path} has an unknown form: {stat}"))?;
-    Ok(of_process.max(thread_seconds(pid).unwrap_or_default()))
+    Ok(of_process.max(thread_seconds(pid, "")))
 }
 
-/// Returns the CPU seconds of the running threads, if the kernel counts them.
-fn thread_seconds(pid: u32) -> Option<f64> {
+/// Returns the CPU seconds of the running threads whose names begin with `prefix`, or 0 if the kernel does not count them.
+pub(crate) fn thread_seconds(pid: u32, prefix: &str) -> f64 {
     let nanos = |thread: fs::DirEntry| {
+        fs::read_to_string(thread.path().join("comm")).ok()?.strip_prefix(prefix)?;
         let times = fs::read_to_string(thread.path().join("schedstat")).ok()?;
         times.split_whitespace().next()?.parse::<u64>().ok()
     };
-    let threads = fs::read_dir(format!("/proc/{pid}/task")).ok()?.flatten();
-    Some(threads.filter_map(nanos).sum::<u64>() as f64 / 1e9)
+    let threads = fs::read_dir(format!("/proc/{pid}/task")).into_iter().flatten().flatten();
+    threads.filter_map(nanos).sum::<u64>() as f64 / 1e9
 }
 
 /// Returns the sum of user and kernel ticks: fields 14 and 15 of proc_pid_stat(5). The second

@@ -18,7 +18,7 @@ use serde_json::Value;
 use tempfile::TempDir;
 use tokio::process::Command;
 
-use crate::cluster::{Cluster, database_cpu_seconds};
+use crate::cluster::Cluster;
 use crate::machine;
 
 /// Number of requests per minute that no scenario reaches.
@@ -32,6 +32,8 @@ const TOTAL_GB: u32 = 10_000;
 const PORTS: Range<u16> = 10_000..32_000;
 /// Number of ports that are tried before the search fails.
 const PORT_TRIES: usize = 64;
+/// Beginning of the names of the threads in which sqlx runs SQLite.
+const SQLITE_THREADS: &str = "sqlx-sqlite";
 
 /// Settings that all runs share.
 #[derive(Debug, Clone)]
@@ -162,8 +164,20 @@ impl Network {
     /// Returns the CPU seconds of the processes with clients, of the other nodes, and of PostgreSQL.
     pub(crate) fn cpu_parts(&self) -> Result<[f64; 3]> {
         let sum = |all: &[RelayProcess]| all.iter().map(RelayProcess::cpu_seconds).sum::<Result<f64>>();
-        let has_database = self.relays.iter().any(|relay| relay.setup.cluster.is_some());
-        Ok([sum(&self.relays)?, sum(&self.nodes)?, if has_database { database_cpu_seconds() } else { 0.0 }])
+        let cluster = self.relays.iter().find_map(|relay| relay.setup.cluster.as_ref());
+        Ok([sum(&self.relays)?, sum(&self.nodes)?, cluster.map_or(0.0, Cluster::cpu_seconds)])
+    }
+
+    /// Returns the part of the relays' CPU seconds that their threads for SQLite have used.
+    pub(crate) fn sqlite_cpu_seconds(&self) -> Result<f64> {
+        let seconds =
+            |relay: &RelayProcess| anyhow::Ok(machine::thread_seconds(relay.pid()?, SQLITE_THREADS));
+        self.relays.iter().map(seconds).sum()
+    }
+
+    /// Returns the resident memory of all relays with their nodes, in KiB.
+    pub(crate) fn resident_kib(&self) -> Result<u64> {
+        self.relays.iter().chain(&self.nodes).map(RelayProcess::resident_kib).sum()
     }
 }
 

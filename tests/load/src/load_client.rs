@@ -11,7 +11,7 @@ use posthouse_spec::cbor::Octets;
 use posthouse_spec::client::http::{Base64, ChallengeRequest, KeyPackageUpload, RegisterRequest};
 use posthouse_spec::client::socket::{Hello, SOCKET_VERSION};
 use posthouse_spec::room::Suite;
-use posthouse_spec::{Alias, Incarnation, MailboxSeq, Millis, Number};
+use posthouse_spec::{Alias, Incarnation, MailboxSeq, Millis, Number, SlotChange};
 use rand::Rng as _;
 
 use crate::relay_api::RelayApi;
@@ -117,8 +117,27 @@ impl LoadClient {
     /// Opens the device's socket. `acked` is the last stored mailbox position, `last_number` the
     /// number of the last submit.
     pub async fn connect(&self, acked: MailboxSeq, last_number: Number) -> Result<Socket> {
+        self.greet(acked, last_number, None).await
+    }
+
+    /// Opens a socket that also carries slots and ephemerals. `seen` is the last change of a slot that has arrived.
+    pub async fn connect_with_slots(
+        &self,
+        acked: MailboxSeq,
+        last_number: Number,
+        seen: SlotChange,
+    ) -> Result<Socket> {
+        self.greet(acked, last_number, Some(seen)).await
+    }
+
+    async fn greet(
+        &self,
+        acked: MailboxSeq,
+        last_number: Number,
+        slots: Option<SlotChange>,
+    ) -> Result<Socket> {
         let (version, incarnation) = (SOCKET_VERSION, self.incarnation);
-        let hello = Hello { version, incarnation, acked, last_number, slots: None, parts: Some(true) };
+        let hello = Hello { version, incarnation, acked, last_number, slots, parts: Some(true) };
         Socket::open(self.home.endpoint(), &self.token, hello)
             .await
             .with_context(|| format!("connecting {}", self.alias))

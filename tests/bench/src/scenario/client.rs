@@ -218,7 +218,7 @@ impl User {
 }
 
 /// Starts a conversation: the first user writes, and the second one accepts.
-async fn acquaint(alice: &User, bob: &User) -> Result<()> {
+pub(super) async fn acquaint(alice: &User, bob: &User) -> Result<()> {
     alice.client.send(&bob.alias, "Good morning").await?;
     alice.sync().await?;
     bob.sync().await?;

@@ -17,6 +17,8 @@ use crate::relay::{Network, Setup};
 use crate::report::Row;
 use crate::stats::rounded;
 
+/// Messages per second of all pairs, unless `--per-second` is given.
+const PER_SECOND: u32 = 200;
 /// Minimum number of pairs.
 const MIN_PAIRS: u32 = 10;
 /// Maximum rate of one pair, in messages per second.
@@ -26,8 +28,9 @@ const MAX_RATE: u32 = 100;
 const DURABLE_RATE: u32 = 20;
 
 pub(super) async fn run(scenario: Scenario, relays: u32, args: &Args, setup: &Setup) -> Result<Row> {
-    let pairs = args.per_second.div_ceil(MAX_RATE).max(MIN_PAIRS).max(relays - 1);
-    let rate = args.per_second / pairs;
+    let per_second = args.per_second.unwrap_or(PER_SECOND);
+    let pairs = per_second.div_ceil(MAX_RATE).max(MIN_PAIRS).max(relays - 1);
+    let rate = per_second / pairs;
     ensure!(
         rate > 0,
         "each of {pairs} pairs must send at least one message per second: raise `--per-second`"
