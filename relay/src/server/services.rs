@@ -425,7 +425,7 @@ fn store_callbacks(sessions: &Sessions, network: &Network, wakes: Arc<OnceLock<W
                 wakes.notice(event);
             }
         }),
-        slots: Arc::new(move |who| slots.wake_slots(&who)),
+        slots: Arc::new(move |who, slot| slots.send_slot(&who, slot)),
         lane: Arc::new(move |lane| network.wake(&LaneId { peer: lane.peer, class: lane.class })),
         revoked: Arc::new(move |who| {
             ended.revoke(&who);

@@ -15,7 +15,7 @@ use tokio::task::JoinHandle;
 use tokio_util::sync::CancellationToken;
 
 use super::accounts::checked_chains::CheckedChains;
-use super::engine::cache::Needs;
+use super::engine::cache::{Caches, Needs};
 use super::engine::conn::Conn;
 use super::engine::data_folder::FolderLock;
 use super::engine::error::StoreError;
@@ -27,7 +27,7 @@ use super::engine::query::Query;
 use super::engine::query::Readers;
 use super::engine::readiness::Readiness;
 use super::engine::tx::{SharedQueues, Tx};
-use super::engine::writer::{Command, Durable, Job, MAX_WAITING_JOBS, Writer, job};
+use super::engine::writer::{Command, Durable, MAX_WAITING_JOBS, Writer, job};
 use super::postgres::database::Postgres;
 use super::postgres::lease::Lease;
 use super::postgres::takeover;
@@ -157,11 +157,12 @@ impl Store {
             outbox_quota: quotas.outbox,
             lane_reserves: Default::default(),
             mark_key: opened.mark_key,
-            caches: Default::default(),
+            caches: Caches::new(shared.rosters.clone()),
             pending: Default::default(),
             unsettled: Default::default(),
             journal_in_use: false,
             settle_requested: false,
+            waiting_slot_lanes: Default::default(),
             mailbox_acks: Default::default(),
             lane_acks: Default::default(),
             must_reapply_acks: false,
@@ -181,6 +182,8 @@ impl Store {
             peer_queue: FairQueue::default(),
             last_commit: Duration::ZERO,
             acks_due: None,
+            slot_jobs: Default::default(),
+            pace: Default::default(),
         };
         let ended = CancellationToken::new();
         let ending = ended.clone().drop_guard();
@@ -353,7 +356,7 @@ impl Store {
         }
     }
 
-    /// Settles the queue tables (items, mailboxes, outboxes, lanes, cursors, device states), and
+    /// Settles the queue tables (items, mailboxes, outboxes, lanes, cursors, device states, slots), and
     /// returns the read-only connections.
     pub(crate) async fn settled(&self) -> Result<&Readers, StoreError> {
         self.settle().await?;
@@ -385,7 +388,18 @@ impl Store {
         run: impl for<'t> FnOnce(&'t mut Tx) -> BoxFuture<'t, Result<T, StoreError>> + Send + 'static,
     ) -> Durable<T> {
         let (job, durable) = job(1, needs, false, Box::new(run));
-        durable.after(self.try_send(job))
+        durable.after(self.try_send(Command::Job(job)))
+    }
+
+    /// Queues a job that writes `weight` slots. It is not urgent, so it waits a moment for a transaction to join.
+    pub(crate) fn queue_slots<T: Send + 'static>(
+        &self,
+        weight: usize,
+        needs: Needs,
+        run: impl for<'t> FnOnce(&'t mut Tx) -> BoxFuture<'t, Result<T, StoreError>> + Send + 'static,
+    ) -> Durable<T> {
+        let (job, durable) = job(weight, needs.with_slots(), false, Box::new(run));
+        durable.after(self.try_send(Command::SlotJob(job)))
     }
 
     /// Waits for space in the writer's channel, and queues a job that does `weight` operations.
@@ -414,8 +428,8 @@ impl Store {
     }
 
     /// Hands a job to the writer. If its channel is full, returns a future that does so.
-    fn try_send(&self, job: Box<dyn Job>) -> Option<BoxFuture<'static, ()>> {
-        match self.inner.commands.try_send(Command::Job(job)) {
+    fn try_send(&self, command: Command) -> Option<BoxFuture<'static, ()>> {
+        match self.inner.commands.try_send(command) {
             Err(mpsc::error::TrySendError::Full(command)) => Some(self.send_later(command)),
             Ok(()) | Err(mpsc::error::TrySendError::Closed(_)) => None,
         }

@@ -7,6 +7,7 @@ use posthouse_relay_rules::mailbox::MailboxKey;
 use posthouse_relay_rules::wake::{Arrival, Source};
 use posthouse_spec::account::{AliasBinding, ClaimedKeyPackages};
 use posthouse_spec::client::Refusal;
+use posthouse_spec::client::socket::SlotPush;
 use posthouse_spec::envelope::LaneClass;
 use posthouse_spec::{
     AliasName, Domain, Incarnation, KeyPackageHash, LaneSeq, MailboxSeq, Millis, Number, RoomId, Signed,
@@ -35,8 +36,9 @@ pub struct StoreCallbacks {
     pub mailbox: Arc<dyn Fn(MailboxKey) + Send + Sync>,
     /// Something has happened that concerns the wake-ups of devices.
     pub wake: Arc<dyn Fn(WakeEvent) + Send + Sync>,
-    /// A slot has changed that the device may read.
-    pub slots: Arc<dyn Fn(MailboxKey) + Send + Sync>,
+    /// A slot has new content that the device may read. [`Store::hello`](crate::Store::hello) repeats this for the slots that
+    /// their table still lacks.
+    pub slots: Arc<dyn Fn(MailboxKey, Arc<SlotPush>) + Send + Sync>,
     /// A lane has a new item.
     pub lane: Arc<dyn Fn(LaneId) + Send + Sync>,
     /// A device was revoked or its account was deleted, so its connections and wake-ups must end.
@@ -47,7 +49,7 @@ impl StoreCallbacks {
     /// Returns callbacks that do nothing, for tools and tests.
     #[must_use]
     pub fn none() -> Self {
-        let (mailbox, slots) = (Arc::new(|_| ()), Arc::new(|_| ()));
+        let (mailbox, slots) = (Arc::new(|_| ()), Arc::new(|_, _| ()));
         Self { mailbox, slots, wake: Arc::new(|_| ()), lane: Arc::new(|_| ()), revoked: Arc::new(|_| ()) }
     }
 }

@@ -9,21 +9,13 @@ use std::collections::VecDeque;
 
 use posthouse_spec::{Incarnation, LaneSeq, SlotChange};
 
-/// An item that was sent: its key and its change.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct SentItem {
-    /// Key of the item in the store.
-    pub key: i64,
-    /// Change of the item. Items are sent in the order of their changes.
-    pub change: SlotChange,
-}
-
 /// State of a lane, kept in memory only.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct KeyedLane {
     incarnation: Incarnation,
     oldest: LaneSeq,
-    sent: VecDeque<SentItem>,
+    /// The changes of the items that were sent. Items are sent in this order.
+    sent: VecDeque<SlotChange>,
 }
 
 impl KeyedLane {
@@ -54,7 +46,7 @@ impl KeyedLane {
     /// Returns the change up to which everything was sent.
     #[must_use]
     pub fn through(&self) -> SlotChange {
-        self.sent.back().map_or(SlotChange(0), |sent| sent.change)
+        self.sent.back().copied().unwrap_or_default()
     }
 
     /// Resumes at a position: the items from there on are sent again. Returns `false` if there is
@@ -70,21 +62,21 @@ impl KeyedLane {
     }
 
     /// Records an item as sent. Returns its position.
-    pub fn send(&mut self, sent: SentItem) -> LaneSeq {
+    pub fn send(&mut self, sent: SlotChange) -> LaneSeq {
         let position = self.next();
         self.sent.push_back(sent);
         position
     }
 
-    /// Handles an acknowledgement of everything before `next`. Returns the acknowledged items. They
-    /// no longer wait, unless they have changed since.
-    pub fn acknowledge(&mut self, incarnation: Incarnation, next: LaneSeq) -> Vec<SentItem> {
+    /// Handles an acknowledgement of everything before `next`. Returns the change up to which no item waits
+    /// any more, if the acknowledgement is new.
+    pub fn acknowledge(&mut self, incarnation: Incarnation, next: LaneSeq) -> Option<SlotChange> {
         if incarnation != self.incarnation || next > self.next() || next <= self.oldest {
-            return Vec::new();
+            return None;
         }
         let count = usize::try_from(next.0 - self.oldest.0).unwrap_or(usize::MAX).min(self.sent.len());
         self.oldest = next;
-        self.sent.drain(..count).collect()
+        self.sent.drain(..count).next_back()
     }
 }
 
@@ -94,19 +86,15 @@ mod tests {
 
     const INCARNATION: Incarnation = Incarnation::new([1; 16]);
 
-    fn sent(change: u64) -> SentItem {
-        SentItem { key: 7, change: SlotChange(change) }
-    }
-
     #[test]
     fn acknowledged_items_are_returned_once() {
         let mut lane = KeyedLane::begin(INCARNATION);
-        assert_eq!((lane.send(sent(5)), lane.send(sent(9))), (LaneSeq(1), LaneSeq(2)));
+        assert_eq!((lane.send(SlotChange(5)), lane.send(SlotChange(9))), (LaneSeq(1), LaneSeq(2)));
         assert_eq!(lane.through(), SlotChange(9));
-        assert_eq!(lane.acknowledge(Incarnation::new([2; 16]), LaneSeq(2)), []);
-        assert_eq!(lane.acknowledge(INCARNATION, LaneSeq(4)), []);
-        assert_eq!(lane.acknowledge(INCARNATION, LaneSeq(2)), [sent(5)]);
-        assert_eq!(lane.acknowledge(INCARNATION, LaneSeq(2)), []);
+        assert_eq!(lane.acknowledge(Incarnation::new([2; 16]), LaneSeq(2)), None);
+        assert_eq!(lane.acknowledge(INCARNATION, LaneSeq(4)), None);
+        assert_eq!(lane.acknowledge(INCARNATION, LaneSeq(2)), Some(SlotChange(5)));
+        assert_eq!(lane.acknowledge(INCARNATION, LaneSeq(2)), None);
         assert_eq!((lane.oldest(), lane.next()), (LaneSeq(2), LaneSeq(3)));
     }
 
@@ -114,12 +102,12 @@ mod tests {
     fn a_new_stream_continues_after_the_last_acknowledgement() {
         let mut lane = KeyedLane::begin(INCARNATION);
         for change in 1..=3 {
-            lane.send(sent(change));
+            lane.send(SlotChange(change));
         }
         lane.acknowledge(INCARNATION, LaneSeq(2));
         assert!(!lane.rewind_to(LaneSeq(1)) && lane.rewind_to(LaneSeq(2)));
         assert_eq!((lane.next(), lane.through()), (LaneSeq(2), SlotChange(0)));
-        assert_eq!(lane.send(sent(4)), LaneSeq(2));
+        assert_eq!(lane.send(SlotChange(4)), LaneSeq(2));
         assert!(!lane.rewind_to(LaneSeq(9)));
     }
 }

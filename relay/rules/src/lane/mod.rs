@@ -10,5 +10,5 @@ mod tests;
 pub use self::incoming::{
     Arrival, ItemDecision, MAX_INCARNATIONS, check_positions, excess_incarnations, pass, resume_at,
 };
-pub use self::keyed::{KeyedLane, SentItem};
+pub use self::keyed::KeyedLane;
 pub use self::outgoing::{Acknowledged, Ledger};

@@ -66,6 +66,12 @@ impl Roster {
         self.0.iter()
     }
 
+    /// Returns the number of devices.
+    #[must_use]
+    pub fn devices(&self) -> usize {
+        self.0.len()
+    }
+
     /// Returns the entry of a device, if it is on the roster.
     #[must_use]
     pub fn entry(&self, device: &DeviceId) -> Option<&RosterEntry> {

@@ -17,6 +17,7 @@ use super::answers::Answers;
 use super::frames::{Disconnect, Incoming, decode, encode};
 use super::live::{CloseReason, ConnectionPermit};
 use super::shared::{SessionContext, SharedState, Sink, Stream};
+use super::side_queue::SideQueue;
 use super::{reader, writer};
 
 /// Maximum time until the client sends `Hello`.
@@ -143,10 +144,11 @@ async fn handshake(
     {
         return Err(Disconnect::suspended());
     }
-    let slots = match hello.slots {
+    let stored_slots = match hello.slots {
         Some(_) => Some(context.store.last_slot(who).await.map_err(|error| failed(&error))?),
         None => None,
     };
+    let slots = stored_slots.max(connected.side_queue().map(SideQueue::last_change));
     let ready = match outcome {
         HelloOutcome::Ready { accepted, acked, head } => {
             let (domain, submit_window) = (context.domain.clone(), SUBMIT_WINDOW);
@@ -186,7 +188,7 @@ async fn handshake(
         pings_itself: AtomicBool::new(false),
         takes_parts: hello.parts == Some(true),
         slots_seen,
-        has_unseen_slots: hello.slots < slots,
+        has_unseen_slots: hello.slots < stored_slots,
         ends: Instant::now() + Duration::from_millis(left),
     })
 }

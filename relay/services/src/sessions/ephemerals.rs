@@ -1,8 +1,10 @@
 //! Ephemerals: messages that are only delivered to devices that are connected or peeking, and never stored.
 
+use std::sync::Arc;
+
 use posthouse_relay_rules::mailbox::MailboxKey;
 use posthouse_relay_rules::room::Roster;
-use posthouse_relay_store::{Store, StoreError};
+use posthouse_relay_store::Store;
 use posthouse_spec::Domain;
 use posthouse_spec::client::socket::EphemeralPush;
 use posthouse_spec::limits::MAX_EPHEMERAL_LEAVES;
@@ -54,16 +56,8 @@ impl Ephemerals {
     }
 
     /// Returns the roster of the room, if the room is active and small enough for ephemerals.
-    async fn roster(&self, item: &EphemeralItem) -> Option<Roster> {
-        let roster = async {
-            match self.store.room(item.room).await? {
-                Some(room) if room.active => {
-                    self.store.small_roster(item.room, room.epoch, MAX_EPHEMERAL_LEAVES).await
-                }
-                _ => Ok(None),
-            }
-        };
-        let roster: Result<Option<Roster>, StoreError> = roster.await;
+    async fn roster(&self, item: &EphemeralItem) -> Option<Arc<Roster>> {
+        let roster = self.store.small_roster(item.room, MAX_EPHEMERAL_LEAVES).await;
         roster.inspect_err(|error| tracing::warn!(%error, "an ephemeral was dropped")).ok()?
     }
 }

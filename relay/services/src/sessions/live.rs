@@ -8,7 +8,7 @@ use parking_lot::Mutex;
 use posthouse_relay_rules::mailbox::MailboxKey;
 use posthouse_relay_store::maps::HashMap;
 use posthouse_relay_turn::SharedSwitch;
-use posthouse_spec::client::socket::EphemeralPush;
+use posthouse_spec::client::socket::{EphemeralPush, SlotPush};
 use posthouse_spec::limits::MAX_DEVICES;
 use posthouse_spec::{AccountId, DeviceId};
 use tokio::sync::{Notify, OwnedSemaphorePermit, Semaphore};
@@ -265,12 +265,12 @@ impl Sessions {
         self.0.live.lock().len()
     }
 
-    /// Reports a changed slot that a device may see. Never blocks.
-    pub fn wake_slots(&self, who: &MailboxKey) {
+    /// Sends the new content of a slot to a device, if it is connected and supports slots. Never blocks.
+    pub fn send_slot(&self, who: &MailboxKey, slot: Arc<SlotPush>) {
         if let Some(side_queue) =
             self.0.live.lock().get(who).and_then(|live| live.signals.side_queue.as_ref())
         {
-            side_queue.mark_slots_changed();
+            side_queue.push_slot(slot);
         }
     }
 

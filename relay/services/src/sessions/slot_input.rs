@@ -1,11 +1,11 @@
-//! Processes slots and ephemerals from a device, one at a time, next to its submits. A newer
+//! Processes slots and ephemerals from a device, next to its submits. A newer
 //! version replaces one that still waits. So a device that sends too many loses only its own, and
 //! delays no messages.
 
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use futures::future::BoxFuture;
+use futures::future::{BoxFuture, OptionFuture};
 use posthouse_federation::rate_limit::{Rate, RateLimiter};
 use posthouse_spec::client::socket::{EphemeralPut, SlotPut};
 use posthouse_spec::envelope::SlotItem;
@@ -26,12 +26,14 @@ const EPHEMERALS: Rate = Rate::new(1, 250, 20);
 
 /// Waiting slots and ephemerals of a connection.
 pub(super) struct SlotInput {
-    current_step: Option<BoxFuture<'static, ()>>,
+    /// The slots that the store is writing.
+    writing: Option<BoxFuture<'static, ()>>,
+    /// The ephemeral that is being delivered. It does not wait for slots.
+    delivering: Option<BoxFuture<'static, ()>>,
     slots: BTreeMap<(RoomId, SlotKind), SlotPut>,
     ephemeral: Option<EphemeralPut>,
     began: Instant,
     budgets: [RateLimiter<()>; 2],
-    not_before: Instant,
 }
 
 impl SlotInput {
@@ -39,14 +41,7 @@ impl SlotInput {
     pub(super) fn new() -> Self {
         let budgets = [RateLimiter::new(SLOTS, 1), RateLimiter::new(EPHEMERALS, 1)];
         let began = Instant::now();
-        Self {
-            current_step: None,
-            slots: BTreeMap::new(),
-            ephemeral: None,
-            began,
-            budgets,
-            not_before: began,
-        }
+        Self { writing: None, delivering: None, slots: BTreeMap::new(), ephemeral: None, began, budgets }
     }
 
     /// Queues a slot.
@@ -78,7 +73,10 @@ impl SlotInput {
 
     /// Checks whether anything waits or is being processed.
     pub(super) fn is_busy(&self) -> bool {
-        self.current_step.is_some() || self.ephemeral.is_some() || !self.slots.is_empty()
+        self.writing.is_some()
+            || self.delivering.is_some()
+            || self.ephemeral.is_some()
+            || !self.slots.is_empty()
     }
 
     /// Processes everything that is left, within a time limit.
@@ -107,33 +105,47 @@ impl SlotInput {
 
     /// Does the next step. Cancelling the future loses nothing.
     pub(super) async fn step(&mut self, shared: &SharedState) {
-        if let Some(work) = &mut self.current_step {
-            work.await;
-            self.current_step = None;
-            return;
-        }
-        if let Some(put) = self.ephemeral.take() {
+        if let Some(EphemeralPut { room, epoch, body }) =
+            self.ephemeral.take_if(|_| self.delivering.is_none())
+        {
             let (ephemerals, who) = (shared.context.ephemerals.clone(), shared.who);
-            let EphemeralPut { room, epoch, body } = put;
             let item = EphemeralItem { room, epoch, body };
-            self.current_step = Some(Box::pin(async move { ephemerals.from_device(who, item).await }));
-            return;
+            self.delivering = Some(Box::pin(async move { ephemerals.from_device(who, item).await }));
         }
-        sleep_until(self.not_before).await;
-        let now = self.elapsed();
+        if self.writing.is_none() && !self.slots.is_empty() {
+            self.writing = Some(self.write_slots(shared));
+        }
+        tokio::select! {
+            biased;
+            Some(()) = OptionFuture::from(self.delivering.as_mut()) => self.delivering = None,
+            Some(()) = OptionFuture::from(self.writing.as_mut()) => self.writing = None,
+            else => {}
+        }
+    }
+
+    /// Hands as many slots to the store as the budget allows. The future ends when the next ones may follow.
+    fn write_slots(&mut self, shared: &SharedState) -> BoxFuture<'static, ()> {
+        let (now, mut written, mut pause) = (self.elapsed(), Vec::new(), None);
         let [budget, _] = &mut self.budgets;
-        if let Err(wait) = budget.take((), now) {
-            self.not_before = Instant::now() + Duration::from_millis(wait);
-        } else if let Some((_, put)) = self.slots.pop_first() {
-            let SlotPut { room, epoch, tag, kind, version, body } = put;
+        while let Some(first) = self.slots.first_entry() {
+            if let Err(wait) = budget.take((), now) {
+                pause = Some(Instant::now() + Duration::from_millis(wait));
+                break;
+            }
+            let SlotPut { room, epoch, tag, kind, version, body } = first.remove();
             let slot = SlotItem { room, epoch, tag, kind, version, body };
-            let written = shared.context.store.put_slot((shared.context.clock)(), shared.who, slot);
-            self.current_step = Some(Box::pin(async move {
-                if let Err(error) = written.await {
+            written.push(shared.context.store.put_slot((shared.context.clock)(), shared.who, slot));
+        }
+        Box::pin(async move {
+            for slot in written {
+                if let Err(error) = slot.await {
                     tracing::warn!(%error, "a slot could not be written; the device sends it again");
                 }
-            }));
-        }
+            }
+            if let Some(until) = pause {
+                sleep_until(until).await;
+            }
+        })
     }
 }
 

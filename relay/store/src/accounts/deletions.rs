@@ -50,6 +50,7 @@ pub(crate) const ROWS_OF_ACCOUNT: &[(&str, &str)] = &[
     ("key_packages", concat!("device ", devices_of_account!())),
     ("slots", concat!("device ", devices_of_account!())),
     ("device_state", concat!("device ", devices_of_account!())),
+    ("submit_windows", concat!("device ", devices_of_account!())),
     ("withheld", concat!("device ", devices_of_account!())),
 ];
 
@@ -255,6 +256,7 @@ impl Tx {
         }
         // Cached rooms contain rosters and the effect of blocks.
         self.caches.rooms.clear();
+        self.caches.slots.clear();
         (self.caches.deferred, self.caches.deferred_by_origin) = Default::default();
         Query::new("INSERT INTO deletions (account, deleted, wish) VALUES (?,?,?)")
             .bind(id.as_bytes().as_slice())

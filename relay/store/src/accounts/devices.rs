@@ -14,23 +14,28 @@ use crate::engine::rows::Batch;
 use crate::engine::tx::Tx;
 
 const DEVICES: Batch = Batch {
-    head: "SELECT d.id, s.incarnation, s.accepted, s.acked, s.next, s.given, s.greeted, s.taken, \
+    head: "SELECT d.id, s.incarnation, w.accepted, s.acked, s.next, s.given, s.greeted, w.taken, \
            (SELECT CAST(coalesce(sum(length(i.body) + i.welcome_bytes), 0) AS BIGINT) FROM mailbox m JOIN items i ON i.id = m.item \
            WHERE m.device = d.id), d.account, d.device, \
            (SELECT count(*) FROM moves v WHERE v.account = d.account) FROM (VALUES",
     row: "(?,?)",
     tail: ") AS wanted CROSS JOIN devices d LEFT JOIN device_state s ON s.device = d.id \
+           LEFT JOIN submit_windows w ON w.device = d.id \
            WHERE d.account = wanted.column1 AND d.device = wanted.column2 AND d.active = 1",
     doing: "find devices",
 };
 
 fn device_entry(row: &Row) -> Result<DeviceEntry, StoreError> {
     let (id, bytes, has_moved) = (row.row_id(0)?, row.number(8)?, row.number(11)? != 0);
-    if row.row_id_or_null(2)?.is_none() {
+    let window = match row.blob_or_null(7)? {
+        Some(taken) => NumberWindow::restore(Number(row.number(2)?), taken.as_chunks().0.iter().copied()),
+        None => NumberWindow::default(),
+    };
+    if row.row_id_or_null(3)?.is_none() {
         return Ok(DeviceEntry {
             id,
             incarnation: None,
-            window: NumberWindow::default(),
+            window,
             acked: MailboxSeq(0),
             stored: MailboxSeq(0),
             stale: false,
@@ -48,13 +53,11 @@ fn device_entry(row: &Row) -> Result<DeviceEntry, StoreError> {
         ),
         None => None,
     };
-    let taken = row.blob(7)?;
-    let (hashes, _) = taken.as_chunks();
     let next = MailboxSeq(row.number(4)?);
     Ok(DeviceEntry {
         id,
         incarnation,
-        window: NumberWindow::restore(Number(row.number(2)?), hashes.iter().copied()),
+        window,
         acked: MailboxSeq(row.number(3)?),
         stored: MailboxSeq(next.0 - 1),
         stale: false,
@@ -79,7 +82,7 @@ impl Tx {
     /// Reads those of the devices into the cache that it lacks, with few round trips.
     pub(crate) async fn load_devices(&mut self, all: &[MailboxKey]) -> Result<(), StoreError> {
         let mut missing: Vec<_> =
-            all.iter().filter(|who| !self.caches.devices.contains_key(*who)).copied().collect();
+            all.iter().filter(|who| !self.caches.devices.contains_key(who)).copied().collect();
         if missing.is_empty() {
             return Ok(());
         }
@@ -96,7 +99,9 @@ impl Tx {
             self.caches.devices.insert(who, Some(device_entry(&row)?));
         }
         for who in missing {
-            self.caches.devices.entry(who).or_insert(None);
+            if !self.caches.devices.contains_key(&who) {
+                self.caches.devices.insert(who, None);
+            }
         }
         Ok(())
     }

@@ -29,9 +29,10 @@ const LEAVE: [&str; 3] = [
     "DELETE FROM key_packages WHERE device IN (SELECT id FROM devices WHERE account = ?)",
 ];
 /// Forgets the earlier stay of an account that returns. Its devices count from the beginning.
-const RETURN: [&str; 4] = [
+const RETURN: [&str; 5] = [
     "DELETE FROM moves WHERE account = ?",
     "DELETE FROM device_state WHERE device IN (SELECT id FROM devices WHERE account = ?)",
+    "DELETE FROM submit_windows WHERE device IN (SELECT id FROM devices WHERE account = ?)",
     "DELETE FROM slots WHERE device IN (SELECT id FROM devices WHERE account = ?)",
     "UPDATE items SET submitter = NULL, number = NULL WHERE submitter IN (SELECT id FROM devices WHERE account = ?)",
 ];
@@ -161,6 +162,7 @@ impl Tx {
             for text in RETURN {
                 self.run_with_id(text.to_owned(), id.as_bytes(), "take an account back").await?;
             }
+            self.caches.slots.clear();
         }
         self.sync_devices(new).await?;
         // Clients ignore a position that they have, and the losing branch may have been longer.

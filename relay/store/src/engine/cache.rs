@@ -9,12 +9,17 @@ use posthouse_relay_rules::mailbox::{DeviceState, MailboxKey, NumberWindow};
 use posthouse_relay_rules::quota::Backlog;
 use posthouse_relay_rules::room::Roster;
 use posthouse_spec::room::RoomContext;
-use posthouse_spec::{AccountId, Domain, Epoch, Incarnation, LaneSeq, MailboxSeq, RoomId, SlotChange};
+use posthouse_spec::slot::SlotKind;
+use posthouse_spec::{
+    AccountId, Domain, Epoch, Incarnation, LaneSeq, MailboxSeq, RoomId, SlotChange, SlotTag, SlotVersion,
+};
 
+use super::aged_map::AgedMap;
+use super::room_cache::{RoomCache, SharedRosters};
 use crate::maps::HashMap;
 use crate::types::{IncomingLaneId, LaneId};
 
-/// Maximum entries of each cache. A larger cache is cleared.
+/// Maximum entries of each cache. A larger cache loses those that were not used for the longest time.
 const MAX_ENTRIES: usize = 65_536;
 /// Maximum past epochs of a room whose rosters are cached.
 const MAX_PAST_ROSTERS: usize = 8;
@@ -151,17 +156,44 @@ impl RoomEntry {
     }
 }
 
+/// A slot without its body.
+#[derive(Debug, Clone)]
+pub(crate) struct SlotEntry {
+    pub(crate) id: i64,
+    /// Row of the device that wrote it, if that is a local one.
+    pub(crate) device: Option<i64>,
+    pub(crate) origin: Domain,
+    pub(crate) kind: SlotKind,
+    pub(crate) tag: SlotTag,
+    pub(crate) version: SlotVersion,
+    pub(crate) change: SlotChange,
+}
+
+/// The last row and the last change that any slot has got.
+#[derive(Debug, Clone, Copy)]
+pub(crate) struct SlotCounters {
+    pub(crate) id: i64,
+    pub(crate) change: SlotChange,
+}
+
 /// What a job reads from the caches. The writer loads it for all jobs of a transaction together,
 /// because a round trip for each would add up. A job may still read other entries.
 #[derive(Debug, Default)]
 pub(crate) struct Needs {
-    device: Option<MailboxKey>,
+    pub(crate) device: Option<MailboxKey>,
     rooms: Vec<RoomId>,
+    /// Whether the job also reads the slots of these rooms.
+    slots: bool,
 }
 
 impl Needs {
     pub(crate) fn device(who: MailboxKey) -> Self {
-        Self { device: Some(who), rooms: Vec::new() }
+        Self { device: Some(who), ..Self::default() }
+    }
+
+    /// Adds the slots of all its rooms.
+    pub(crate) fn with_slots(self) -> Self {
+        Self { slots: true, ..self }
     }
 
     /// Adds a room.
@@ -178,6 +210,8 @@ impl Needs {
 pub(crate) struct Missing {
     pub(crate) devices: Vec<MailboxKey>,
     pub(crate) rooms: Vec<RoomId>,
+    /// Rooms whose slots are missing.
+    pub(crate) slots: Vec<RoomId>,
 }
 
 /// All caches of the writer.
@@ -185,50 +219,52 @@ pub(crate) struct Missing {
 pub(crate) struct Caches {
     pub(crate) next_item: Option<i64>,
     /// `None` means that there is no such active device.
-    pub(crate) devices: HashMap<MailboxKey, Option<DeviceEntry>>,
-    pub(crate) lanes: HashMap<LaneId, LaneEntry>,
-    pub(crate) rooms: HashMap<RoomId, RoomEntry>,
-    pub(crate) cursors: HashMap<IncomingLaneId, LaneSeq>,
+    pub(crate) devices: AgedMap<MailboxKey, Option<DeviceEntry>>,
+    pub(crate) lanes: AgedMap<LaneId, LaneEntry>,
+    pub(crate) rooms: RoomCache,
+    /// All slots of a room. An entry may be ahead of the table, so it must only be dropped when that is settled.
+    pub(crate) slots: AgedMap<RoomId, Vec<SlotEntry>>,
+    pub(crate) cursors: AgedMap<IncomingLaneId, LaneSeq>,
     /// Number of deferred items by origin and room.
-    pub(crate) deferred: HashMap<(Domain, RoomId), u64>,
+    pub(crate) deferred: AgedMap<(Domain, RoomId), u64>,
     /// Deferred items and bytes of an origin in all rooms.
-    pub(crate) deferred_by_origin: HashMap<Domain, Backlog>,
-    /// The last change of any slot.
-    pub(crate) slot_change: Option<SlotChange>,
+    pub(crate) deferred_by_origin: AgedMap<Domain, Backlog>,
+    pub(crate) slot_counters: Option<SlotCounters>,
 }
 
 impl Caches {
+    /// Creates empty caches.
+    pub(crate) fn new(rosters: SharedRosters) -> Self {
+        Self { rooms: RoomCache::new(rosters), ..Self::default() }
+    }
+
     /// Returns what jobs need and the caches lack.
     pub(crate) fn missing<'a>(&self, all: impl IntoIterator<Item = &'a Needs>) -> Missing {
         let mut missing = Missing::default();
-        for Needs { device, rooms } in all {
+        for Needs { device, rooms, slots } in all {
+            missing.slots.extend(rooms.iter().filter(|room| *slots && !self.slots.contains_key(room)));
             missing.devices.extend(device.filter(|who| !self.devices.contains_key(who)));
-            missing.rooms.extend(rooms.iter().filter(|room| !self.rooms.contains_key(*room)));
+            missing.rooms.extend(rooms.iter().filter(|room| !self.rooms.contains_key(room)));
         }
         missing
     }
 
     /// Checks whether a cache has exceeded its limit.
     pub(crate) fn are_full(&self) -> bool {
-        let Self { devices, lanes, rooms, cursors, deferred, deferred_by_origin, .. } = self;
-        [devices.len(), lanes.len(), rooms.len(), cursors.len(), deferred.len(), deferred_by_origin.len()]
-            .into_iter()
-            .any(|len| len > MAX_ENTRIES)
+        let Self { devices, lanes, rooms, slots, cursors, deferred, deferred_by_origin, .. } = self;
+        let of_rooms = [rooms.len(), slots.len(), deferred.len()];
+        let others = [devices.len(), lanes.len(), cursors.len(), deferred_by_origin.len()];
+        of_rooms.into_iter().chain(others).any(|len| len > MAX_ENTRIES)
     }
 
-    /// Clears the caches that have exceeded their limit. Must be called between transactions, with
-    /// settled tables.
-    pub(crate) fn evict_oversized(&mut self) {
-        fn evict<K, V>(map: &mut HashMap<K, V>) {
-            if map.len() > MAX_ENTRIES {
-                map.clear();
-            }
-        }
-        evict(&mut self.devices);
-        evict(&mut self.lanes);
-        evict(&mut self.rooms);
-        evict(&mut self.cursors);
-        evict(&mut self.deferred);
-        evict(&mut self.deferred_by_origin);
+    /// Shrinks the caches that have exceeded their limit. Must be called between transactions, with settled tables.
+    pub(crate) fn evict(&mut self) {
+        self.devices.evict(MAX_ENTRIES);
+        self.lanes.evict(MAX_ENTRIES);
+        self.rooms.evict(MAX_ENTRIES);
+        self.slots.evict(MAX_ENTRIES);
+        self.cursors.evict(MAX_ENTRIES);
+        self.deferred.evict(MAX_ENTRIES);
+        self.deferred_by_origin.evict(MAX_ENTRIES);
     }
 }

@@ -51,7 +51,8 @@ pub(crate) struct Journal {
 
 fn encode_frame(generation: i64, record: &Record) -> Vec<u8> {
     let bodies: usize = record.items.iter().map(|(_, item)| item.body.len() + ITEM_OVERHEAD).sum();
-    let mut w = Writer::with_capacity(bodies + record.mailbox.len() * ITEM_OVERHEAD);
+    let slots: usize = record.slots.iter().map(|row| row.slot.body.len() + ITEM_OVERHEAD).sum();
+    let mut w = Writer::with_capacity(bodies + slots + record.mailbox.len() * ITEM_OVERHEAD);
     w.raw(&[0; HEADER_LEN]);
     record.write(&mut w);
     let mut frame = w.into_bytes();

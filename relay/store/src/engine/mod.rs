@@ -5,11 +5,12 @@
 //! `conn` is the writing
 //! connection, `items` what the queues contain, `record` the changes of a transaction to the queues, `journal` their log.
 //! `cache`, `pending`, `acks` and `unsettled` are the state that the writer keeps in memory. `tx`
-//! is a transaction on top of them, and `writer` the task. `recent_queue` lets readers follow a
+//! is a transaction on top of them, `writer` the task, and `pace` decides when it waits for more jobs. `recent_queue` lets readers follow a
 //! queue without reading the database, and `lookup` combines their concurrent reads.
 //! `large_bodies` lets them share the large items.
 
 pub(crate) mod acks;
+pub(crate) mod aged_map;
 pub(crate) mod cache;
 pub(crate) mod columns;
 pub(crate) mod commit;
@@ -26,14 +27,17 @@ pub(crate) mod journal_file;
 pub(crate) mod large_bodies;
 pub(crate) mod lookup;
 pub(crate) mod open;
+pub(crate) mod pace;
 pub(crate) mod pending;
 pub(crate) mod query;
 pub(crate) mod readiness;
 pub(crate) mod recent_queue;
 pub(crate) mod record;
+pub(crate) mod room_cache;
 pub(crate) mod rows;
 pub(crate) mod tx;
 pub(crate) mod unsettled;
+pub(crate) mod unsettled_slots;
 pub(crate) mod vacuum;
 pub(crate) mod welcomes;
 pub(crate) mod writer;

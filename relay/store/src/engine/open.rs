@@ -68,6 +68,7 @@ const MIGRATIONS: &[(i64, &str, &str)] = &[
     (34, "welcomes", include_str!("../../../migrations/0034_welcomes.sql")),
     (35, "exclusions", include_str!("../../../migrations/0035_exclusions.sql")),
     (36, "peer versions", include_str!("../../../migrations/0036_peer_versions.sql")),
+    (37, "settled slots", include_str!("../../../migrations/0037_settled_slots.sql")),
     (38, "created rooms", include_str!("../../../migrations/0038_created_rooms.sql")),
 ];
 

@@ -8,6 +8,8 @@ use posthouse_spec::{Domain, Incarnation, LaneSeq, MailboxSeq, Millis};
 
 use super::items::{DeferredItem, NewItem};
 use super::recent_queue::QueueEntry;
+use super::record::{SlotRow, Windows};
+use super::unsettled_slots::SlotNotice;
 use crate::maps::{HashMap, HashSet};
 use crate::types::{IncomingLaneId, LaneId, LaneIncarnation, WakeEvent};
 
@@ -20,9 +22,11 @@ pub(crate) struct Pending {
     /// Lane row, row number, item, bytes.
     pub(crate) outbox: Vec<(i64, LaneSeq, i64, u64)>,
     pub(crate) deferred: Vec<DeferredItem>,
-    /// Hashes of the accepted submits, by device row.
-    pub(crate) taken: HashMap<i64, Vec<u8>>,
-    /// Devices whose state has changed.
+    pub(crate) windows: Windows,
+    pub(crate) slots: Vec<SlotRow>,
+    /// Who may read these slots, in the same order.
+    pub(crate) slot_notices: Vec<SlotNotice>,
+    /// Devices whose mailbox has changed.
     pub(crate) devices: HashSet<MailboxKey>,
     /// Devices that have acknowledged items. This need not be durable, because a device repeats its
     /// position when it connects.
@@ -48,8 +52,7 @@ pub(crate) struct Pending {
 pub(crate) struct Notifications {
     pub(crate) mailboxes: HashSet<MailboxKey>,
     pub(crate) wakes: Vec<WakeEvent>,
-    /// Devices that may read a changed slot.
-    pub(crate) slots: HashSet<MailboxKey>,
+    pub(crate) slots: Vec<SlotNotice>,
     pub(crate) lanes: HashSet<LaneId>,
     /// New mailbox items, for the [recent queues](super::recent_queue).
     pub(crate) delivered: Vec<QueueEntry<MailboxKey>>,
@@ -83,7 +86,9 @@ impl Pending {
         !(self.devices.is_empty()
             && self.lanes.is_empty()
             && self.cursors.is_empty()
-            && self.items.is_empty())
+            && self.items.is_empty()
+            && self.windows.is_empty()
+            && self.slots.is_empty())
     }
 
     /// Checks whether there are changes that the journal cannot contain.

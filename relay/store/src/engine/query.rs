@@ -114,6 +114,14 @@ values! {
     Bytes: &[u8], Vec<u8>;
 }
 
+/// The values of one column, which all have the same type.
+#[derive(Default)]
+struct Array {
+    integers: Vec<Option<i64>>,
+    texts: Vec<Option<String>>,
+    bytes: Vec<Option<Vec<u8>>>,
+}
+
 /// The result of a statement that changes rows.
 pub(crate) struct Executed(u64);
 
@@ -156,6 +164,32 @@ impl Query {
                 conn.execute(self.postgres()).map_ok(|done| Executed(done.rows_affected())).boxed()
             }
         }
+    }
+
+    /// Executes a statement on PostgreSQL whose placeholders are arrays, one for each column. The values were bound row by row.
+    pub(crate) fn execute_by_columns(
+        self,
+        conn: &mut Connection,
+        columns: usize,
+    ) -> BoxFuture<'_, sqlx::Result<Executed>> {
+        let Connection::Postgres(conn) = conn else { return self.execute(conn) };
+        let mut arrays: Vec<Array> = std::iter::repeat_with(Array::default).take(columns).collect();
+        for (value, column) in self.values.into_iter().zip((0..columns).cycle()) {
+            match value {
+                Value::Integer(number) => arrays[column].integers.push(number),
+                Value::Text(text) => arrays[column].texts.push(text.as_deref().map(without_nul)),
+                Value::Bytes(bytes) => arrays[column].bytes.push(bytes),
+            }
+        }
+        let query = sqlx::query(AssertSqlSafe(numbered(self.text.as_str())));
+        let query = arrays.into_iter().fold(query, |query, Array { integers, texts, bytes }| {
+            match (integers.is_empty(), texts.is_empty()) {
+                (false, _) => query.bind(integers),
+                (_, false) => query.bind(texts),
+                _ => query.bind(bytes),
+            }
+        });
+        conn.execute(query).map_ok(|done| Executed(done.rows_affected())).boxed()
     }
 
     /// Returns the rows one by one.

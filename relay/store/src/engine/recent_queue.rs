@@ -18,7 +18,7 @@ use crate::maps::HashMap;
 use crate::types::LaneIncarnation;
 
 /// Maximum bytes by which a device may be behind.
-const MAX_MAILBOX_BYTES: usize = 256 * 1024;
+pub(crate) const MAX_MAILBOX_BYTES: usize = 256 * 1024;
 /// Maximum bytes by which another relay may be behind.
 const MAX_LANE_BYTES: usize = 8 * 1024 * 1024;
 /// Maximum bytes of all queues. Above it all are cleared, so that queues without an active reader
@@ -202,6 +202,26 @@ impl<K: Hash + Eq> RecentQueues<K> {
         if let Some(recent) = self.inner().queues.get_mut(queue).filter(|recent| recent.watch == watch.0) {
             recent.from = Some(from);
         }
+    }
+
+    /// Adds the items that the database lacked at some moment after the watch began. `from` is the position of the first of them, or
+    /// of the next new item. The database has all items before it.
+    pub(crate) fn begin_at(&self, queue: &K, watch: Watch, from: u64, lacking: Vec<(u64, Bytes)>) {
+        let mut inner = self.inner();
+        let Inner { queues, bytes, .. } = &mut *inner;
+        let Some(recent) = queues.get_mut(queue).filter(|recent| recent.watch == watch.0) else { return };
+        let first_new = recent.items.front().map_or(u64::MAX, |(at, _)| *at);
+        for (at, item) in lacking.into_iter().rev().filter(|(at, _)| *at < first_new) {
+            recent.bytes += item.len();
+            bytes.fetch_add(ENTRY_SIZE, Ordering::Relaxed);
+            recent.items.push_front((at, Arc::new(SharedItem::new(item, bytes))));
+        }
+        recent.from = Some(from);
+    }
+
+    /// Checks whether memory contains the end of a queue.
+    pub(crate) fn has_end(&self, queue: &K) -> bool {
+        self.inner().queues.get(queue).is_some_and(|recent| recent.from.is_some())
     }
 
     /// Removes the reader of a queue.

@@ -12,6 +12,8 @@ use super::query::{Connection, Query, Readers};
 /// Row counts of the prepared batches. A batch of any size needs few of them, so each is prepared
 /// once and reused.
 pub(crate) const CHUNKS: [usize; 7] = [64, 32, 16, 8, 4, 2, 1];
+/// Maximum rows that one statement passes to PostgreSQL in arrays.
+const MAX_ARRAY: usize = 4096;
 
 /// Returns the LIMIT for a read of `wanted` rows. The reader itself stops at `wanted`. The number
 /// is part of the text, because SQLite prepares a statement again for each use if the limit is a
@@ -66,6 +68,53 @@ fn within_bytes(query: Query, max_bytes: usize) -> Query {
         )
     });
     limited.bind(sql(max_bytes as u64))
+}
+
+/// An INSERT of many rows. PostgreSQL gets an array for each column, so one statement serves any number of rows.
+pub(crate) struct Insert {
+    /// Name of the table, with its columns in brackets.
+    pub(crate) into: &'static str,
+    /// Text after the rows, such as an upsert clause.
+    pub(crate) tail: &'static str,
+    /// Name of the operation for errors.
+    pub(crate) doing: &'static str,
+}
+
+impl Insert {
+    /// Inserts all rows, in order. `bind` sets one value for each column.
+    pub(crate) async fn run<T>(
+        &self,
+        conn: &mut Connection,
+        rows: &[T],
+        bind: impl Fn(Query, &T) -> Query,
+    ) -> Result<(), StoreError> {
+        let Self { into, tail, doing } = *self;
+        let (columns, mut rest) = (into.split(',').count(), rows);
+        while !rest.is_empty() {
+            let done = if conn.is_postgres() {
+                let now;
+                (now, rest) = rest.split_at(rest.len().min(MAX_ARRAY));
+                let text = format!("INSERT INTO {into} SELECT * FROM unnest({}) {tail}", places(columns));
+                now.iter()
+                    .fold(Query::new(AssertSqlSafe(text)), &bind)
+                    .execute_by_columns(conn, columns)
+                    .await
+            } else {
+                let now;
+                (now, rest) =
+                    rest.split_at(CHUNKS.into_iter().find(|chunk| *chunk <= rest.len()).unwrap_or(1));
+                let values = vec![format!("({})", places(columns)); now.len()].join(",");
+                let text = format!("INSERT INTO {into} VALUES {values} {tail}");
+                now.iter().fold(Query::new(AssertSqlSafe(text)), &bind).execute(conn).await
+            };
+            done.map_err(StoreError::sql(doing))?;
+        }
+        Ok(())
+    }
+}
+
+fn places(count: usize) -> String {
+    vec!["?"; count].join(",")
 }
 
 /// A statement with many rows of `VALUES`, or with a list after `IN`.

@@ -6,6 +6,7 @@
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
+use std::time::Instant;
 
 use bytes::Bytes;
 use futures::future::BoxFuture;
@@ -25,8 +26,10 @@ use super::pending::{Notifications, Pending, Savepoint};
 use super::query::Query;
 use super::recent_queue::RecentQueues;
 use super::record::{CursorRow, DeviceRow, LaneRow, Record, delete_unreferenced, empty_mailboxes};
+use super::room_cache::SharedRosters;
 use super::unsettled::{MAX_BYTES, Unsettled};
 use crate::maps::HashMap;
+use crate::queues::slot_lanes::WaitingSlotLanes;
 use crate::types::{LaneId, LaneIncarnation};
 
 /// State that the writer shares with the [`Store`](crate::Store) handles.
@@ -38,12 +41,14 @@ pub(crate) struct SharedQueues {
     pub(crate) has_unsettled: AtomicBool,
     /// Acknowledgements of devices that the writer has not applied yet.
     pub(crate) acks: PendingAcks,
+    pub(crate) rosters: SharedRosters,
 }
 
 impl Default for SharedQueues {
     fn default() -> Self {
         let (mailboxes, lanes) = (RecentQueues::for_mailboxes(), RecentQueues::for_lanes());
-        Self { mailboxes, lanes, has_unsettled: AtomicBool::new(false), acks: PendingAcks::default() }
+        let (acks, rosters) = Default::default();
+        Self { mailboxes, lanes, has_unsettled: AtomicBool::new(false), acks, rosters }
     }
 }
 
@@ -66,6 +71,7 @@ pub(crate) struct Tx {
     pub(crate) journal_in_use: bool,
     /// Whether a caller waits for settled tables.
     pub(crate) settle_requested: bool,
+    pub(crate) waiting_slot_lanes: WaitingSlotLanes,
     /// Acknowledgements of devices since the tables were settled.
     pub(crate) mailbox_acks: HashMap<MailboxKey, MailboxSeq>,
     /// Acknowledgements of relays since the tables were settled. A relay does not repeat them.
@@ -110,8 +116,8 @@ impl Tx {
         }
         let acked = self.shared.acks.take();
         self.mailbox_acks.extend(&acked);
-        let devices = acked.keys().filter(|who| !self.caches.devices.contains_key(*who)).copied().collect();
-        self.load(Missing { devices, rooms: Vec::new() }).await?;
+        let devices = acked.keys().filter(|who| !self.caches.devices.contains_key(who)).copied().collect();
+        self.load(Missing { devices, ..Missing::default() }).await?;
         for (who, through) in acked {
             self.acknowledge(&who, through).await?;
         }
@@ -119,22 +125,34 @@ impl Tx {
     }
 
     /// Reads entries into the caches, and with a room also its local devices.
-    pub(crate) async fn load(&mut self, Missing { mut devices, rooms }: Missing) -> Result<(), StoreError> {
-        // Boxed, because most transactions need neither.
+    pub(crate) async fn load(
+        &mut self,
+        Missing { mut devices, rooms, slots }: Missing,
+    ) -> Result<(), StoreError> {
+        // Boxed, because most transactions need none of them.
         if !rooms.is_empty() {
             devices.extend(Box::pin(self.load_rooms(rooms)).await?);
         }
         if !devices.is_empty() {
             Box::pin(self.load_devices(&devices)).await?;
         }
+        if !slots.is_empty() {
+            Box::pin(self.load_slots(slots)).await?;
+        }
         Ok(())
+    }
+
+    /// Returns the latest time to settle the tables, or `None` if there is nothing to do.
+    pub(crate) fn settle_due(&self) -> Option<Instant> {
+        self.unsettled.due().into_iter().chain(self.waiting_slot_lanes.due()).min()
     }
 
     /// Writes the pending changes and commits. With `settles`, the queue tables are complete
     /// afterwards. Returns whether the database or the journal file was written.
     pub(crate) async fn commit(&mut self, settles: bool) -> Result<bool, StoreError> {
         let end = self.journal.end();
-        if settles || self.settle_requested || self.caches.are_full() {
+        let slots_are_due = self.waiting_slot_lanes.due().is_some_and(|due| due <= Instant::now());
+        if settles || slots_are_due || self.settle_requested || self.caches.are_full() {
             self.flush().await?;
         } else {
             self.write_pending().await?;
@@ -149,7 +167,8 @@ impl Tx {
         if !has_unsettled {
             self.mailbox_acks.clear();
             self.lane_acks.clear();
-            self.caches.evict_oversized();
+            self.caches.evict();
+            self.notifications.lanes.extend(self.waiting_slot_lanes.release(Instant::now()));
         }
         Ok(writes)
     }
@@ -164,6 +183,7 @@ impl Tx {
         self.reset();
         self.settle_requested = false;
         self.notifications = Notifications::default();
+        self.waiting_slot_lanes.postpone(Instant::now());
         self.conn.roll_back().await;
         self.journal.roll_back();
         self.shared.has_unsettled.store(self.journal_in_use || !self.lane_acks.is_empty(), Ordering::Release);
@@ -201,7 +221,7 @@ impl Tx {
     }
 
     fn reset(&mut self) {
-        self.caches = Caches::default();
+        self.caches = Caches::new(self.shared.rosters.clone());
         self.pending = Pending::default();
         self.unsettled = Unsettled::default();
         for (who, through) in self.mailbox_acks.drain() {
@@ -262,7 +282,7 @@ impl Tx {
                 self.journal.append(&mut self.conn, &record).await?
             };
             self.unsettled.add_journal_bytes(written);
-            self.unsettled.add(record);
+            self.unsettled.add(record, std::mem::take(&mut self.pending.slot_notices));
         }
         self.move_to_unsettled();
         Ok(())
@@ -273,7 +293,7 @@ impl Tx {
         Box::pin(async move {
             if self.pending.must_be_durable() {
                 let record = self.take_record();
-                self.unsettled.add(record);
+                self.unsettled.add(record, std::mem::take(&mut self.pending.slot_notices));
             }
             self.move_to_unsettled();
             self.flush_deferred().await?;
@@ -292,11 +312,8 @@ impl Tx {
     /// Converts the pending changes to a record.
     fn take_record(&mut self) -> Record {
         let Self { pending, caches, .. } = self;
-        let Pending { items, mailbox, outbox, taken, devices, lanes, cursors, .. } = pending;
-        let device = |who: &MailboxKey| {
-            let entry = caches.devices.get(who)?.as_ref()?;
-            Some(DeviceRow::new(entry, taken.remove(&entry.id).unwrap_or_default()))
-        };
+        let Pending { items, mailbox, outbox, windows, slots, devices, lanes, cursors, .. } = pending;
+        let device = |who: &MailboxKey| caches.devices.get(who)?.as_ref().map(DeviceRow::from);
         let cursor = |(lane, touched)| {
             let next = *caches.cursors.get(&lane)?;
             Some(CursorRow { lane, next, touched })
@@ -308,6 +325,8 @@ impl Tx {
             devices: devices.iter().filter_map(device).collect(),
             lanes: lanes.iter().filter_map(|lane| caches.lanes.get(lane)).map(LaneRow::from).collect(),
             cursors: std::mem::take(cursors).into_iter().filter_map(cursor).collect(),
+            windows: windows.take(),
+            slots: std::mem::take(slots),
         }
     }
 
@@ -344,9 +363,10 @@ impl Tx {
                 read.push((entry.id, entry.acked));
             }
             entry.stored = MailboxSeq(entry.next.0 - 1);
-            let taken = unsettled.taken.remove(&entry.id).unwrap_or_default();
-            record.devices.push(DeviceRow::new(entry, taken));
+            record.devices.push(DeviceRow::from(&*entry));
         }
+        // Neighbours share a page of the table.
+        record.devices.sort_unstable_by_key(|row| row.id);
         if !read.is_empty() {
             let unreferenced = empty_mailboxes(self.conn.tx().await?, &read).await?;
             self.pending.unreferenced.extend(unreferenced);

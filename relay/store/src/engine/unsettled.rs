@@ -7,11 +7,13 @@
 use std::collections::VecDeque;
 use std::time::{Duration, Instant};
 
+use bytes::Bytes;
 use posthouse_relay_rules::mailbox::MailboxKey;
 use posthouse_spec::{LaneSeq, MailboxSeq};
 
 use super::items::NewItem;
-use super::record::{CursorRow, DeviceRow, Record};
+use super::record::{CursorRow, Record, Windows};
+use super::unsettled_slots::{SlotNotice, UnsettledSlots};
 use crate::maps::{HashMap, HashSet};
 use crate::types::{IncomingLaneId, LaneId};
 
@@ -32,8 +34,8 @@ pub(crate) struct Unsettled {
     rows: usize,
     /// Devices whose state differs from their row.
     pub(crate) devices: HashSet<MailboxKey>,
-    /// Hashes of accepted submits that the rows lack, by device row.
-    pub(crate) taken: HashMap<i64, Vec<u8>>,
+    windows: Windows,
+    pub(crate) slots: UnsettledSlots,
     /// Lanes whose state differs from their row.
     pub(crate) lanes: HashSet<LaneId>,
     cursors: HashMap<IncomingLaneId, CursorRow>,
@@ -52,7 +54,7 @@ struct HeldItem {
 impl Unsettled {
     /// Returns the latest time to settle, or `None` if there is nothing to do.
     pub(crate) fn due(&self) -> Option<Instant> {
-        let is_much = self.bytes > MAX_BYTES || self.rows > MAX_ROWS;
+        let is_much = self.bytes > MAX_BYTES || self.rows + self.slots.len() > MAX_ROWS;
         self.since.map(|since| if is_much { since } else { since + MAX_AGE })
     }
 
@@ -71,8 +73,8 @@ impl Unsettled {
         self.bytes += bytes;
     }
 
-    /// Adds the changes of a record.
-    pub(crate) fn add(&mut self, record: Record) {
+    /// Adds the changes of a record. `notices` has the readers of each of its slots.
+    pub(crate) fn add(&mut self, record: Record, notices: Vec<SlotNotice>) {
         self.mark_changed();
         for (id, item) in record.items {
             self.items.insert(id, HeldItem { item, rows: 0 });
@@ -86,10 +88,9 @@ impl Unsettled {
             self.outboxes.entry(lane).or_default().push_back((row, item, bytes));
             self.add_reference(item);
         }
-        for DeviceRow { id, taken, .. } in record.devices {
-            if !taken.is_empty() {
-                self.taken.entry(id).or_default().extend(taken);
-            }
+        self.windows.extend(record.windows);
+        for (row, notice) in record.slots.into_iter().zip(notices) {
+            self.slots.add(row, notice);
         }
         self.cursors.extend(record.cursors.into_iter().map(|row| (row.lane.clone(), row)));
     }
@@ -108,6 +109,19 @@ impl Unsettled {
                 self.items.remove(&item);
             }
         }
+    }
+
+    /// Returns the items of a mailbox after a position, as its device gets them. Returns `None` if they have more than `max_bytes`,
+    /// or must be read from the database.
+    pub(crate) fn mail(&self, device: i64, after: MailboxSeq, max_bytes: usize) -> Option<Vec<(u64, Bytes)>> {
+        let mut space = max_bytes;
+        let waiting = self.mailboxes.get(&device).into_iter().flatten().filter(|(seq, _)| *seq > after);
+        let encode = |(seq, item): &(MailboxSeq, i64)| {
+            let item = &self.items.get(item)?.item;
+            space = space.checked_sub(item.body.len())?;
+            Some((seq.0, item.delivery()?))
+        };
+        waiting.map(encode).collect()
     }
 
     /// Removes the items of a mailbox up to a position.
@@ -147,6 +161,8 @@ impl Unsettled {
                 })
                 .collect(),
             cursors: std::mem::take(&mut self.cursors).into_values().collect(),
+            windows: self.windows.take(),
+            slots: self.slots.take_rows(),
             ..Record::default()
         }
     }

@@ -15,6 +15,7 @@ use tokio_util::sync::CancellationToken;
 use super::cache::Needs;
 use super::error::StoreError;
 use super::fair_queue::FairQueue;
+use super::pace::Pace;
 use super::pending::Notifications;
 use super::tx::Tx;
 use crate::types::StoreCallbacks;
@@ -31,7 +32,7 @@ const MAX_BATCH: usize = 1024;
 /// Minimum time for the jobs of other relays in each transaction. If a commit takes longer, they
 /// get that time.
 const MIN_SLICE: Duration = Duration::from_millis(2);
-/// Maximum time that acknowledgements wait for another reason to run a transaction.
+/// Maximum time that acknowledgements and slots wait for another reason to run a transaction.
 const ACK_PAUSE: Duration = Duration::from_millis(25);
 /// Pause after a rollback until lost acknowledgements are applied again.
 const RETRY_PAUSE: Duration = Duration::from_secs(1);
@@ -145,6 +146,8 @@ impl<T> Future for Durable<T> {
 pub(crate) enum Command {
     /// Run a job of this relay.
     Job(Box<dyn Job>),
+    /// Run a job that writes slots. It waits a moment for a transaction to join.
+    SlotJob(Box<dyn Job>),
     /// Run a job that another relay has caused.
     PeerJob(Domain, Box<dyn Job>),
     /// Apply the pending acknowledgements.
@@ -176,6 +179,16 @@ pub(crate) struct Writer {
     pub(crate) last_commit: Duration,
     /// Time at which to apply acknowledgements, if there are any.
     pub(crate) acks_due: Option<Instant>,
+    pub(crate) slot_jobs: SlotJobs,
+    pub(crate) pace: Pace,
+}
+
+/// Jobs that write slots, and wait for a transaction.
+#[derive(Default)]
+pub(crate) struct SlotJobs {
+    jobs: Vec<Box<dyn Job>>,
+    weight: usize,
+    due: Option<Instant>,
 }
 
 impl Writer {
@@ -207,22 +220,52 @@ impl Writer {
     /// Waits for work and collects the waiting jobs: this relay's own in the batch, the others in
     /// the fair queue. The batch stays empty if only the tables must be settled.
     async fn collect_jobs(&mut self, batch: &mut Vec<Box<dyn Job>>) -> NextStep {
-        let (next_peer_job, mut weight) = (self.peer_queue.poll_timeout(Instant::now()), 0);
-        let latest = next_peer_job.into_iter().chain(self.tx.unsettled.due()).chain(self.acks_due()).min();
+        let next_peer_job = self.peer_queue.poll_timeout(Instant::now());
+        let deadlines = [next_peer_job, self.tx.settle_due(), self.acks_due(), self.slot_jobs.due];
+        let latest = deadlines.into_iter().flatten().min();
         let has_place = self.peer_queue.waiting() < MAX_WAITING_JOBS;
         let deadline = latest.unwrap_or_else(Instant::now);
-        let mut next = tokio::select! {
+        let first = tokio::select! {
             biased;
             command = self.commands.recv(), if has_place => Some(command.unwrap_or(Command::Close)),
             () = tokio::time::sleep_until(deadline.into()), if latest.is_some() => None,
         };
+        let mut weight = 0;
+        let next_step = self.take_commands(first, batch, &mut weight);
+        let may_wait =
+            matches!(next_step, NextStep::Continue) && !batch.is_empty() && self.peer_queue.waiting() == 0;
+        let Some(until) = self.pace.wait_until(weight, Instant::now()).filter(|_| may_wait) else {
+            return next_step;
+        };
+        tokio::time::sleep_until(until.into()).await;
+        let first = self.commands.try_recv().ok();
+        self.take_commands(first, batch, &mut weight)
+    }
+
+    /// Takes `next` and the commands that wait behind it, until the batch is full.
+    fn take_commands(
+        &mut self,
+        mut next: Option<Command>,
+        batch: &mut Vec<Box<dyn Job>>,
+        weight: &mut usize,
+    ) -> NextStep {
+        let now = Instant::now();
         while let Some(command) = next {
             match command {
                 Command::Job(job) => {
-                    weight += job.weight();
+                    if let Some(who) = job.needs().device {
+                        self.pace.handle_job(who, now);
+                    }
+                    *weight += job.weight();
                     batch.push(job);
                 }
-                Command::PeerJob(origin, job) => self.peer_queue.handle_job(origin, job, Instant::now()),
+                Command::SlotJob(job) => {
+                    self.slot_jobs.weight += job.weight();
+                    self.slot_jobs.jobs.push(job);
+                    let due = self.slot_jobs.due.unwrap_or(now + ACK_PAUSE);
+                    self.slot_jobs.due = Some(if self.slot_jobs.weight < MAX_BATCH { due } else { now });
+                }
+                Command::PeerJob(origin, job) => self.peer_queue.handle_job(origin, job, now),
                 Command::ApplyAcks => {}
                 Command::Checkpoint => return NextStep::Checkpoint,
                 Command::Close => {
@@ -230,7 +273,8 @@ impl Writer {
                     return NextStep::Close;
                 }
             }
-            let has_place = weight < MAX_BATCH && self.peer_queue.waiting() < MAX_WAITING_JOBS;
+            let has_place =
+                *weight + self.slot_jobs.weight < MAX_BATCH && self.peer_queue.waiting() < MAX_WAITING_JOBS;
             next = if has_place { self.commands.try_recv().ok() } else { None };
         }
         NextStep::Continue
@@ -265,9 +309,17 @@ impl Writer {
         let applies_acks = self.acks_due().is_some_and(|at| at <= begun);
         // The rolled back changes may have been the only reason for a notification.
         let settles = settles
-            || self.tx.unsettled.due().is_some_and(|due| due <= begun)
+            || self.tx.settle_due().is_some_and(|due| due <= begun)
             || (applies_acks && self.tx.must_reapply_acks);
         let first = self.peer_queue.poll_job(begun);
+        if !batch.is_empty()
+            || first.is_some()
+            || settles
+            || self.slot_jobs.due.is_some_and(|due| due <= begun)
+        {
+            // In front, so that a job that was queued after a slot sees it.
+            batch.splice(..0, std::mem::take(&mut self.slot_jobs).jobs);
+        }
         if batch.is_empty() && first.is_none() && !settles && !applies_acks {
             return;
         }
@@ -279,6 +331,7 @@ impl Writer {
         };
         let jobs = batch.len() + peer_jobs.len();
         if matches!(outcome, Ok(true)) {
+            self.pace.handle_commit(begun);
             metrics::histogram!(COMMIT_SECONDS).record(begun.elapsed().as_secs_f64());
             metrics::histogram!(BATCH_ITEMS).record(f64::from(u32::try_from(jobs).unwrap_or(u32::MAX)));
         }
@@ -299,10 +352,11 @@ impl Writer {
             }
         }
         let notifications = std::mem::take(&mut self.tx.notifications);
+        // First, because a device that connects relies on what its job has announced.
+        self.notify(notifications);
         for job in batch.drain(..).chain(peer_jobs.into_iter().map(|job| job.job)) {
             job.answer(&outcome);
         }
-        self.notify(notifications);
     }
 
     /// Runs a transaction over a network. If its result is unknown, the connection is given up, and with it the store:
@@ -400,8 +454,10 @@ impl Writer {
         for event in notifications.wakes {
             (self.hooks.wake)(event);
         }
-        for device in notifications.slots {
-            (self.hooks.slots)(device);
+        for notice in notifications.slots {
+            for reader in notice.readers.iter() {
+                (self.hooks.slots)(*reader, notice.seen_by(reader));
+            }
         }
         for lane in notifications.lanes {
             (self.hooks.lane)(lane);

@@ -22,6 +22,7 @@ const MIGRATIONS: &[(i64, &str)] = &[
     (34, include_str!("../../../migrations/postgres/0034_welcomes.sql")),
     (35, include_str!("../../../migrations/postgres/0035_exclusions.sql")),
     (36, include_str!("../../../migrations/postgres/0036_peer_versions.sql")),
+    (37, include_str!("../../../migrations/postgres/0037_settled_slots.sql")),
     (38, include_str!("../../../migrations/postgres/0038_created_rooms.sql")),
 ];
 /// The latest migration that this program knows.

@@ -28,11 +28,10 @@ const DELETE_ENDED: [&str; 3] = [
 /// Deletes rows that are older than the retention time. The log of a room is kept as far back as
 /// its snapshot needs it. Its last commit is always kept, because other relays compare theirs with
 /// it.
-const DELETE_OLD: [&str; 6] = [
+const DELETE_OLD: [&str; 5] = [
     "DELETE FROM refusals WHERE created < ?",
     "DELETE FROM claims WHERE created < ?",
     "DELETE FROM tickets WHERE created < ?",
-    "DELETE FROM slots WHERE change < ?",
     "UPDATE withheld SET body = NULL WHERE received < ? AND body IS NOT NULL",
     "DELETE FROM commits WHERE created < ? AND epoch < (SELECT s.epoch FROM snapshots s \
      WHERE s.room = commits.room) \
@@ -89,6 +88,7 @@ impl Store {
             }
             while self.write(move |tx| Box::pin(async move { tx.expire_notices(before).await })).await? > 0 {}
             self.write(move |tx| Box::pin(async move { tx.expire_leftovers(now, before).await })).await?;
+            self.expire_slots(before).await?;
             self.expire_moves(now).await?;
             self.checkpoint().await;
             Ok(swept)

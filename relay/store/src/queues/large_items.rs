@@ -89,7 +89,6 @@ impl Store {
         after: MailboxSeq,
         limits: (usize, usize),
     ) -> Result<NextItems, StoreError> {
-        let watch = self.shared().mailboxes.watch(who);
         // The columns are those of `DELIVERY_COLUMNS`. The id of the room stands in for a large body.
         let text = format!(
             "SELECT m.seq, i.kind, CASE WHEN length(i.body) + i.welcome_bytes > {LARGE_ITEM} THEN i.room \
@@ -105,14 +104,11 @@ impl Store {
                 self.found(who, row)
             })
         };
-        let (found, more) = self.read_queue(read).await?;
-        if !more {
-            let last = found.last().map_or(after, |last| match last {
-                Found::Small(item) => item.seq,
-                Found::Large(item) => item.seq,
-            });
-            self.shared().mailboxes.reached_end(&who, watch, last.next().0);
-        }
+        let position = |found: &Found| match found {
+            Found::Small(item) => item.seq,
+            Found::Large(item) => item.seq,
+        };
+        let found = self.read_mailbox(who, after, read, position).await?;
         Ok(until_large(found.into_iter()))
     }
 

@@ -1,5 +1,7 @@
 //! Mailboxes: connecting devices, waiting items and acknowledgements.
 
+use bytes::Bytes;
+use futures::future::BoxFuture;
 use posthouse_relay_rules::mailbox::{MailboxKey, Resume, resume};
 use posthouse_spec::MailboxSeq;
 use posthouse_spec::client::socket::Hello;
@@ -11,11 +13,18 @@ use crate::engine::columns::sql;
 use crate::engine::error::StoreError;
 use crate::engine::items::{DELIVERY_COLUMNS, WAITING, delivery};
 use crate::engine::query::Query;
-use crate::engine::recent_queue::QueueEntry;
+use crate::engine::recent_queue::{MAX_MAILBOX_BYTES, QueueEntry};
 use crate::engine::rows::{limit, read_batch};
 use crate::engine::tx::Tx;
 use crate::handle::Store;
 use crate::types::{HelloOutcome, MailboxItem};
+
+/// The items of a mailbox that its table lacks.
+struct MailboxEnd {
+    /// Position of the first one, or of the next new item.
+    from: MailboxSeq,
+    items: Vec<(u64, Bytes)>,
+}
 
 impl Store {
     /// Handles a device's `client-hello`. The first one binds the mailbox to the device's vault.
@@ -25,18 +34,22 @@ impl Store {
     /// The database cannot be written.
     pub async fn hello(&self, who: MailboxKey, hello: &Hello) -> Result<HelloOutcome, StoreError> {
         let (mailboxes, hello) = (&self.shared().mailboxes, hello.clone());
-        // Most devices have already received everything, and then need no database read.
         // [`Store::leave`] ends the watch.
         let watch = mailboxes.watch(who);
-        let mut outcome = self
+        let (mut outcome, end) = self
             .queue_needing(Needs::device(who), move |tx| {
-                Box::pin(async move { tx.hello(&who, &hello).await })
+                Box::pin(async move { Ok((tx.hello(&who, &hello).await?, tx.end_of_mailbox(&who))) })
             })
             .await?;
         if let HelloOutcome::Ready { acked, head, .. } = &mut outcome {
-            if acked == head {
-                mailboxes.reached_end(&who, watch, head.next().0);
-            } else if matches!(self.next_items(who, *acked, 1, 0).await?, NextItems::Small(items) if items.is_empty())
+            // With the end in memory, a device that has received everything needs no database read, and no device needs settled tables.
+            let ends_in_memory = end.as_ref().is_some_and(|end| !end.items.is_empty());
+            if let Some(MailboxEnd { from, items }) = end {
+                mailboxes.begin_at(&who, watch, from.0, items);
+            }
+            if acked != head
+                && !ends_in_memory
+                && matches!(self.next_items(who, *acked, 1, 0).await?, NextItems::Small(items) if items.is_empty())
             {
                 // All items have expired. The device would wait for the last one.
                 *head = *acked;
@@ -72,7 +85,6 @@ impl Store {
         after: MailboxSeq,
         (max_items, max_bytes): (usize, usize),
     ) -> Result<Vec<MailboxItem>, StoreError> {
-        let watch = self.shared().mailboxes.watch(who);
         let text =
             format!("SELECT m.seq, {DELIVERY_COLUMNS} {WAITING} ORDER BY m.seq LIMIT {}", limit(max_items));
         let read = || {
@@ -86,12 +98,32 @@ impl Store {
                 Ok((item, bytes))
             })
         };
-        let (waiting, more) = self.read_queue(read).await?;
-        if !more {
-            let next = waiting.last().map_or(after, |last| last.seq).next();
-            self.shared().mailboxes.reached_end(&who, watch, next.0);
+        self.read_mailbox(who, after, read, |item| item.seq).await
+    }
+
+    /// Reads a mailbox from its table, and lets the reader continue in memory at the end. `read` returns the items after `after`,
+    /// and whether there may be more.
+    pub(crate) async fn read_mailbox<'r, T>(
+        &self,
+        who: MailboxKey,
+        after: MailboxSeq,
+        read: impl Fn() -> BoxFuture<'r, Result<(Vec<T>, bool), StoreError>>,
+        position: fn(&T) -> MailboxSeq,
+    ) -> Result<Vec<T>, StoreError> {
+        let mailboxes = &self.shared().mailboxes;
+        if mailboxes.has_end(&who) {
+            let (found, _) = read().await?;
+            // Otherwise items have expired, and the reader would not reach the position at which memory begins.
+            if !found.is_empty() {
+                return Ok(found);
+            }
         }
-        Ok(waiting)
+        let watch = mailboxes.watch(who);
+        let (found, more) = self.read_queue(read).await?;
+        if !more {
+            mailboxes.reached_end(&who, watch, found.last().map_or(after, position).next().0);
+        }
+        Ok(found)
     }
 
     /// Stops following a mailbox, because its device has disconnected.
@@ -133,8 +165,21 @@ impl Tx {
         }
         self.acknowledge(who, hello.acked).await?;
         let Some(entry) = self.device(who).await? else { return Ok(HelloOutcome::UnknownDevice) };
-        let head = MailboxSeq(entry.next.0 - 1);
-        Ok(HelloOutcome::Ready { accepted: entry.window.accepted(), acked: entry.acked, head })
+        let (accepted, acked, head) = (entry.window.accepted(), entry.acked, MailboxSeq(entry.next.0 - 1));
+        if hello.slots.is_some() {
+            self.notifications.slots.extend(self.unsettled.slots.of_reader(*who));
+        }
+        Ok(HelloOutcome::Ready { accepted, acked, head })
+    }
+
+    /// Returns the end of a cached mailbox, unless it is too large. The items that are still pending follow as notifications.
+    fn end_of_mailbox(&self, who: &MailboxKey) -> Option<MailboxEnd> {
+        let entry = self.caches.devices.get(who)?.as_ref()?;
+        let after = entry.stored.max(entry.acked);
+        Some(MailboxEnd {
+            from: after.next(),
+            items: self.unsettled.mail(entry.id, after, MAX_MAILBOX_BYTES)?,
+        })
     }
 
     /// Moves the items after `given` up by `shift` positions, so that no position that the device

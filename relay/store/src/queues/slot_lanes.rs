@@ -1,7 +1,10 @@
 //! Slots lanes: the slots that other relays lack, always in their latest version.
 
+use std::collections::BTreeSet;
+use std::time::{Duration, Instant};
+
 use futures::TryStreamExt as _;
-use posthouse_relay_rules::lane::{KeyedLane, SentItem};
+use posthouse_relay_rules::lane::KeyedLane;
 use posthouse_spec::cbor::Cbor as _;
 use posthouse_spec::envelope::{Item, LaneClass, SlotItem};
 use posthouse_spec::{Domain, Epoch, Incarnation, LaneSeq, RoomId, SlotChange, SlotTag, SlotVersion};
@@ -16,14 +19,52 @@ use crate::engine::rows::limit;
 use crate::handle::Store;
 use crate::types::{LaneId, LaneItem, LaneStatus};
 
+/// Minimum time between two transactions that settle the tables only for the slots lanes.
+const SETTLE_PAUSE: Duration = Duration::from_millis(250);
+/// The same after a failed transaction.
+const RETRY_PAUSE: Duration = Duration::from_secs(1);
+
+/// Relays for which there are unsettled slots. Their lanes read the tables, so they learn of the slots when those are settled.
+/// A rollback keeps this list, because the journal keeps the slots.
+#[derive(Debug, Default)]
+pub(crate) struct WaitingSlotLanes {
+    peers: BTreeSet<Domain>,
+    not_before: Option<Instant>,
+}
+
+impl WaitingSlotLanes {
+    pub(crate) fn add(&mut self, peers: &[Domain], now: Instant) {
+        self.peers.extend(peers.iter().cloned());
+        self.not_before.get_or_insert(now);
+    }
+
+    /// Returns when the tables must be settled for these relays.
+    pub(crate) fn due(&self) -> Option<Instant> {
+        self.not_before.filter(|_| !self.peers.is_empty())
+    }
+
+    /// Removes and returns the lanes, because the tables are settled.
+    pub(crate) fn release(&mut self, now: Instant) -> impl Iterator<Item = LaneId> + use<> {
+        if !self.peers.is_empty() {
+            self.not_before = Some(now + SETTLE_PAUSE);
+        }
+        std::mem::take(&mut self.peers).into_iter().map(|peer| LaneId { peer, class: LaneClass::Slots })
+    }
+
+    /// Delays the next attempt after a failed transaction.
+    pub(crate) fn postpone(&mut self, now: Instant) {
+        self.not_before = Some(now + RETRY_PAUSE);
+    }
+}
+
 fn item(row: &Row) -> Result<Item, StoreError> {
     Ok(Item::Slot(SlotItem {
-        room: row.fixed(2, RoomId::from_slice)?,
-        epoch: Epoch(row.number(3)?),
-        tag: row.fixed(4, SlotTag::from_slice)?,
-        kind: slot_kind(row.number(5)?)?,
-        version: SlotVersion(row.number(6)?),
-        body: octets(row.blob(7)?)?,
+        room: row.fixed(1, RoomId::from_slice)?,
+        epoch: Epoch(row.number(2)?),
+        tag: row.fixed(3, SlotTag::from_slice)?,
+        kind: slot_kind(row.number(4)?)?,
+        version: SlotVersion(row.number(5)?),
+        body: octets(row.blob(6)?)?,
     }))
 }
 
@@ -79,7 +120,7 @@ impl Store {
         };
         let Some(through) = self.slot_lanes().with(peer, rewind) else { return Ok(Vec::new()) };
         let text = format!(
-            "SELECT o.slot, o.change, s.room, s.epoch, s.tag, s.kind, s.version, s.body FROM slot_outbox o \
+            "SELECT o.change, s.room, s.epoch, s.tag, s.kind, s.version, s.body FROM slot_outbox o \
              JOIN slots s ON s.id = o.slot WHERE o.peer = ? AND o.change > ? ORDER BY o.change LIMIT {}",
             limit(max_items)
         );
@@ -94,7 +135,7 @@ impl Store {
             if items.len() >= max_items || (bytes > max_bytes && !items.is_empty()) {
                 break;
             }
-            let sent = SentItem { key: row.row_id(0)?, change: SlotChange(row.number(1)?) };
+            let sent = SlotChange(row.number(0)?);
             let seq = self.slot_lanes().with(peer, |lane| lane.send(sent));
             items.push(LaneItem { seq, bytes: encoded.into() });
         }
@@ -113,23 +154,11 @@ impl Store {
         next: LaneSeq,
     ) -> Result<(), StoreError> {
         let acknowledged = self.slot_lanes().with(peer, |lane| lane.acknowledge(incarnation, next));
-        if acknowledged.is_empty() {
-            return Ok(());
-        }
-        let peer = peer.clone();
+        let Some(through) = acknowledged else { return Ok(()) };
+        let delete = Query::new("DELETE FROM slot_outbox WHERE peer = ? AND change <= ?");
+        let delete = delete.bind(peer.as_str()).bind(sql(through.0));
         self.queue(move |tx| {
-            Box::pin(async move {
-                for sent in acknowledged {
-                    Query::new("DELETE FROM slot_outbox WHERE peer = ? AND slot = ? AND change <= ?")
-                        .bind(peer.as_str())
-                        .bind(sent.key)
-                        .bind(sql(sent.change.0))
-                        .execute(tx.conn.tx().await?)
-                        .await
-                        .map_err(StoreError::sql("delete acknowledged slots from a lane"))?;
-                }
-                Ok(())
-            })
+            Box::pin(async move { tx.rows("delete acknowledged slots from a lane", delete).await.map(drop) })
         })
         .await
     }

@@ -3,29 +3,37 @@
 //! A room has one slot for each device and kind, however many messages are sent. Of another relay's
 //! devices this relay knows only the number: it accepts as many slots as that relay has devices on
 //! the roster. Another tag then replaces the slot that was unchanged for the longest time.
+//!
+//! Like a message, a slot goes to the journal, and from memory to the connected devices. Its row is written when the tables are
+//! settled. So whatever deletes rows must settle the tables first, and then drop the slots of those rooms from the cache.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
+use std::time::Instant;
 
 use posthouse_relay_rules::mailbox::MailboxKey;
 use posthouse_relay_rules::room::{Roster, RosterEntry};
 use posthouse_spec::client::socket::SlotPush;
-use posthouse_spec::envelope::{LaneClass, SlotItem};
+use posthouse_spec::envelope::SlotItem;
 use posthouse_spec::limits::MAX_SLOT_LEAVES;
 use posthouse_spec::slot::SlotKind;
 use posthouse_spec::{AccountId, DeviceId, Domain, Epoch, Millis, RoomId, SlotChange, SlotTag, SlotVersion};
 use sqlx::AssertSqlSafe;
 
-use crate::engine::cache::Needs;
+use crate::engine::cache::{Needs, SlotCounters, SlotEntry};
 use crate::engine::columns::{Row, sql};
 use crate::engine::error::StoreError;
 use crate::engine::items::octets;
 use crate::engine::lookup::LookupStatement;
 use crate::engine::query::Query;
+use crate::engine::record::SlotRow;
 use crate::engine::rows::{Batch, limit};
 use crate::engine::tx::Tx;
+use crate::engine::unsettled_slots::SlotNotice;
 use crate::handle::Store;
-use crate::types::LaneId;
+
+/// Maximum rooms whose expired slots one transaction deletes.
+const EXPIRY_CHUNK: usize = 512;
 
 /// Query for the slots that a device may read: those of its current rooms, written since it joined.
 /// `CROSS JOIN` prevents SQLite from scanning all slots first.
@@ -72,26 +80,36 @@ const SLOTS_OF_DEVICES: Batch = Batch {
     doing: "delete the slots of removed devices",
 };
 
-const SLOT_OUTBOX: Batch = Batch {
-    head: "INSERT INTO slot_outbox (peer, slot, change) VALUES",
-    row: "(?,?,?)",
-    tail: "ON CONFLICT (peer, slot) DO UPDATE SET change = excluded.change",
-    doing: "add a slot to lanes",
+const SLOTS_OF_ROOMS: Batch = Batch {
+    head: "SELECT room, id, device, origin, kind, tag, version, change FROM slots WHERE room IN (",
+    row: "?",
+    tail: ")",
+    doing: "find the slots of rooms",
 };
 
-struct StoredSlot {
-    id: i64,
-    device: Option<i64>,
-    tag: SlotTag,
-    version: SlotVersion,
+const EXPIRED_SLOTS: Batch = Batch {
+    head: "DELETE FROM slots WHERE written < ? AND room IN (",
+    row: "?",
+    tail: ")",
+    doing: "delete expired slots",
+};
+
+/// The local device that writes a slot.
+#[derive(Clone, Copy)]
+struct LocalWriter {
+    who: MailboxKey,
+    device: i64,
 }
 
-fn stored_slot(row: &Row) -> Result<StoredSlot, StoreError> {
-    Ok(StoredSlot {
-        id: row.row_id(0)?,
-        device: row.row_id_or_null(1)?,
-        tag: row.fixed(2, SlotTag::from_slice)?,
-        version: SlotVersion(row.number(3)?),
+fn slot_entry(row: &Row) -> Result<SlotEntry, StoreError> {
+    Ok(SlotEntry {
+        id: row.row_id(1)?,
+        device: row.row_id_or_null(2)?,
+        origin: row.domain(3)?,
+        kind: slot_kind(row.number(4)?)?,
+        tag: row.fixed(5, SlotTag::from_slice)?,
+        version: SlotVersion(row.number(6)?),
+        change: SlotChange(row.number(7)?),
     })
 }
 
@@ -113,7 +131,7 @@ impl Store {
         slot: SlotItem,
     ) -> impl Future<Output = Result<bool, StoreError>> + Send + 'static {
         let needs = Needs::device(who).room(slot.room);
-        self.queue_needing(needs, move |tx| Box::pin(async move { tx.put_slot(now, &who, slot).await }))
+        self.queue_slots(1, needs, move |tx| Box::pin(async move { tx.put_slot(now, &who, slot).await }))
     }
 
     /// Receives slots of another relay's devices.
@@ -127,7 +145,7 @@ impl Store {
         slots: Vec<SlotItem>,
     ) -> impl Future<Output = Result<(), StoreError>> + Send + 'static {
         let needs = slots.iter().map(|slot| slot.room).fold(Needs::default(), Needs::room);
-        self.queue_needing(needs, move |tx| {
+        self.queue_slots(slots.len(), needs, move |tx| {
             Box::pin(async move {
                 for slot in slots {
                     tx.receive_slot(now, &origin, slot).await?;
@@ -139,6 +157,8 @@ impl Store {
 
     /// Returns at most `most` slots that a device may read and that have changed since `after`,
     /// ordered by change. The device's own slots are returned without their body.
+    ///
+    /// This reads the table, which may lack the latest changes. A connected device gets those from [`StoreCallbacks::slots`](crate::StoreCallbacks::slots).
     ///
     /// # Errors
     /// The database cannot be read.
@@ -164,12 +184,24 @@ impl Store {
         rows.iter().take(most).map(push).collect()
     }
 
-    /// Returns the last change of the slots that a device may read, or 0.
+    /// Returns the last change that [`Store::slots_after`] would return, or 0.
     ///
     /// # Errors
     /// The database cannot be read.
     pub async fn last_slot(&self, who: MailboxKey) -> Result<SlotChange, StoreError> {
         Ok(self.lookups().last_slots.find(self.readers(), &LAST_SLOTS, who).await?.unwrap_or_default())
+    }
+
+    /// Deletes the slots that were last written before a time.
+    pub(crate) async fn expire_slots(&self, before: Millis) -> Result<(), StoreError> {
+        // The time has no index, because it changes with each write. So a reader scans the table, and the writer goes on meanwhile.
+        let query = Query::new("SELECT DISTINCT room FROM slots WHERE written < ?").bind(sql(before.0));
+        for rows in self.rows("find expired slots", query).await?.chunks(EXPIRY_CHUNK) {
+            let rooms =
+                rows.iter().map(|row| row.fixed(0, RoomId::from_slice)).collect::<Result<Vec<_>, _>>()?;
+            self.write(move |tx| Box::pin(async move { tx.expire_slots(before, &rooms).await })).await?;
+        }
+        Ok(())
     }
 }
 
@@ -193,29 +225,18 @@ impl Tx {
         let Some(roster) = self.slot_roster(&slot).await?.filter(|roster| roster.has(who, &own)) else {
             return Ok(false);
         };
-        let mine = self
-            .find_slot("device = ?1 AND room = ?2 AND kind = ?3", |query| {
-                query.bind(device).bind(slot.room.as_bytes().to_vec()).bind(sql(slot.kind.code()))
-            })
-            .await?;
+        let all = self.slots_of(slot.room).await?;
+        let local = || all.iter().filter(|held| held.kind == slot.kind && held.origin == own);
+        let mine = local().find(|held| held.device == Some(device));
         // A device cannot take over another one's tag. A new tag of the same device starts with new
         // versions.
-        let taken = self.slot_by_tag(&own, &slot).await?.is_some_and(|held| held.device != Some(device));
-        let older = mine.as_ref().is_some_and(|held| held.tag == slot.tag && held.version >= slot.version);
+        let taken = local().any(|held| held.tag == slot.tag && held.device != Some(device));
+        let older = mine.is_some_and(|held| held.tag == slot.tag && held.version >= slot.version);
         if taken || older {
             return Ok(older);
         }
-        let (id, change) = self.write_slot(now, &own, Some(device), mine.map(|held| held.id), &slot).await?;
-        self.notify_slot(&roster);
-        let peers: Vec<_> = roster.other_relays(&own).into_iter().collect();
-        SLOT_OUTBOX
-            .run(self.conn.tx().await?, &peers, |query, peer| {
-                query.bind(peer.as_str()).bind(id).bind(sql(change.0))
-            })
-            .await?;
-        for peer in peers {
-            self.notifications.lanes.insert(LaneId { peer, class: LaneClass::Slots });
-        }
+        let before = mine.map(|held| held.id);
+        self.write_slot(now, &roster, &own, Some(LocalWriter { who: *who, device }), before, slot).await?;
         Ok(true)
     }
 
@@ -225,126 +246,123 @@ impl Tx {
         if devices == 0 || *origin == self.own {
             return Ok(());
         }
-        let before = match self.slot_by_tag(origin, &slot).await? {
+        let all = self.slots_of(slot.room).await?;
+        let theirs = || all.iter().filter(|held| held.kind == slot.kind && held.origin == *origin);
+        let before = match theirs().find(|held| held.tag == slot.tag) {
             Some(held) if held.version >= slot.version => return Ok(()),
             Some(held) => Some(held.id),
-            None => self.oldest_slot_if_full(origin, &slot, devices).await?,
+            None if theirs().count() < devices => None,
+            None => theirs().min_by_key(|held| held.change).map(|held| held.id),
         };
-        self.write_slot(now, origin, None, before, &slot).await?;
-        self.notify_slot(&roster);
-        Ok(())
+        self.write_slot(now, &roster, origin, None, before, slot).await
     }
 
     /// Returns the roster of the slot's room, if the room uses slots.
     async fn slot_roster(&mut self, slot: &SlotItem) -> Result<Option<Arc<Roster>>, StoreError> {
         let room = self.room(slot.room).await?.filter(|room| room.active);
-        let roster = room.map(|room| room.roster.clone());
-        Ok(roster.filter(|roster| roster.entries().count() <= MAX_SLOT_LEAVES))
+        Ok(room.map(|room| room.roster.clone()).filter(|roster| roster.devices() <= MAX_SLOT_LEAVES))
     }
 
-    async fn slot_by_tag(
-        &mut self,
-        origin: &Domain,
-        slot: &SlotItem,
-    ) -> Result<Option<StoredSlot>, StoreError> {
-        self.find_slot("room = ?1 AND origin = ?2 AND kind = ?3 AND tag = ?4", |query| {
-            query
-                .bind(slot.room.as_bytes().to_vec())
-                .bind(origin.as_str().to_owned())
-                .bind(sql(slot.kind.code()))
-                .bind(slot.tag.as_bytes().to_vec())
-        })
-        .await
+    /// Returns the slots of a room from the cache or the database.
+    async fn slots_of(&mut self, room: RoomId) -> Result<&mut Vec<SlotEntry>, StoreError> {
+        if !self.caches.slots.contains_key(&room) {
+            Box::pin(self.load_slots(vec![room])).await?;
+        }
+        self.caches
+            .slots
+            .get_mut(&room)
+            .ok_or_else(|| StoreError::damaged("slots are missing from the cache"))
     }
 
-    async fn find_slot(
-        &mut self,
-        condition: &'static str,
-        bind: impl FnOnce(Query) -> Query,
-    ) -> Result<Option<StoredSlot>, StoreError> {
-        let text = format!("SELECT id, device, tag, version FROM slots WHERE {condition}");
-        let row = bind(Query::new(AssertSqlSafe(text)))
-            .fetch_optional(self.conn.tx().await?)
-            .await
-            .map_err(StoreError::sql("find a slot"))?;
-        row.as_ref().map(stored_slot).transpose()
+    /// Reads the slots of rooms that the cache lacks, with few round trips.
+    pub(crate) async fn load_slots(&mut self, mut rooms: Vec<RoomId>) -> Result<(), StoreError> {
+        // Unknown rooms get no entry, so that they cannot displace the others.
+        rooms.retain(|room| self.caches.rooms.contains_key(room));
+        rooms.sort_unstable();
+        rooms.dedup();
+        if rooms.is_empty() {
+            return Ok(());
+        }
+        let bind = |query: Query, room: &RoomId| query.bind(room.as_bytes().as_slice());
+        let rows = SLOTS_OF_ROOMS.fetch(self.conn.tx().await?, &rooms, bind).await?;
+        for room in rooms {
+            self.caches.slots.insert(room, Vec::new());
+        }
+        for row in rows {
+            if let Some(slots) = self.caches.slots.get_mut(&row.fixed(0, RoomId::from_slice)?) {
+                slots.push(slot_entry(&row)?);
+            }
+        }
+        Ok(())
     }
 
-    /// Returns the slot that a new tag of another relay replaces, if that relay already has as many
-    /// slots as devices.
-    async fn oldest_slot_if_full(
-        &mut self,
-        origin: &Domain,
-        slot: &SlotItem,
-        devices: usize,
-    ) -> Result<Option<i64>, StoreError> {
-        let rows =
-            Query::new("SELECT id FROM slots WHERE room = ? AND origin = ? AND kind = ? ORDER BY change")
-                .bind(slot.room.as_bytes().as_slice())
-                .bind(origin.as_str())
-                .bind(sql(slot.kind.code()))
-                .fetch_all(self.conn.tx().await?)
-                .await
-                .map_err(StoreError::sql("count the slots of a relay"))?;
-        let full = rows.len() >= devices;
-        rows.first().filter(|_| full).map(|row| row.row_id(0)).transpose()
-    }
-
+    /// Writes a slot to the row `before`, or to a new one.
     async fn write_slot(
         &mut self,
         now: Millis,
+        roster: &Roster,
         origin: &Domain,
-        device: Option<i64>,
+        writer: Option<LocalWriter>,
         before: Option<i64>,
-        slot: &SlotItem,
-    ) -> Result<(i64, SlotChange), StoreError> {
-        let change = self.next_change(now).await?;
-        let text = match before {
-            Some(_) => {
-                "UPDATE slots SET tag = ?4, version = ?5, epoch = ?6, change = ?7, body = ?9 \
-                 WHERE id = ?10 RETURNING id"
-            }
-            None => {
-                "INSERT INTO slots (room, origin, kind, tag, version, epoch, change, device, body) \
-                 VALUES (?1,?2,?3,?4,?5,?6,?7,?8,?9) RETURNING id"
-            }
-        };
-        let row = Query::new(text)
-            .bind(slot.room.as_bytes().as_slice())
-            .bind(origin.as_str())
-            .bind(sql(slot.kind.code()))
-            .bind(slot.tag.as_bytes().as_slice())
-            .bind(sql(slot.version.0))
-            .bind(sql(slot.epoch.0))
-            .bind(sql(change.0))
-            .bind(device)
-            .bind(&slot.body[..])
-            .bind(before)
+        slot: SlotItem,
+    ) -> Result<(), StoreError> {
+        let last = self.slot_counters().await?;
+        let (id, change) = (before.unwrap_or(last.id + 1), last.change.next().max(SlotChange(now.0)));
+        self.caches.slot_counters = Some(SlotCounters { id: id.max(last.id), change });
+        let SlotItem { room, epoch, tag, kind, version, body } = slot;
+        let device = writer.map(|writer| writer.device);
+        let all = self.slots_of(room).await?;
+        all.retain(|held| held.id != id);
+        all.push(SlotEntry { id, device, origin: origin.clone(), kind, tag, version, change });
+
+        let peers = if writer.is_some() { roster.other_relays(&self.own) } else { Vec::new() };
+        if !peers.is_empty() {
+            self.waiting_slot_lanes.add(&peers, Instant::now());
+        }
+        let slot =
+            Arc::new(SlotPush { change, room, origin: origin.clone(), epoch, tag, kind, version, body });
+        let readers = self.slot_readers(roster, room, epoch).await?.into();
+        let notice = SlotNotice { slot: Arc::clone(&slot), writer: writer.map(|writer| writer.who), readers };
+        self.pending.slots.push(SlotRow { id, device, written: now, slot, peers });
+        self.pending.slot_notices.push(notice.clone());
+        self.notifications.slots.push(notice);
+        Ok(())
+    }
+
+    /// Returns the local devices of a room that had already joined it in an epoch.
+    async fn slot_readers(
+        &mut self,
+        roster: &Roster,
+        room: RoomId,
+        epoch: Epoch,
+    ) -> Result<Vec<MailboxKey>, StoreError> {
+        let mut readers = roster.mailboxes(&self.own);
+        if self.room(room).await?.is_some_and(|entry| epoch < entry.epoch) {
+            let then = Box::pin(self.roster_of(room, epoch)).await?;
+            readers.retain(|who| then.has(who, &self.own));
+        }
+        Ok(readers)
+    }
+
+    async fn slot_counters(&mut self) -> Result<SlotCounters, StoreError> {
+        if let Some(counters) = self.caches.slot_counters {
+            return Ok(counters);
+        }
+        let row = Query::new("SELECT (SELECT coalesce(max(id), 0) FROM slots), slot_change FROM owner")
             .fetch_one(self.conn.tx().await?)
             .await
-            .map_err(StoreError::sql("write a slot"))?;
-        Ok((row.row_id(0)?, change))
+            .map_err(StoreError::sql("find the last change of a slot"))?;
+        Ok(SlotCounters { id: row.row_id(0)?, change: SlotChange(row.number(1)?) })
     }
 
-    async fn next_change(&mut self, now: Millis) -> Result<SlotChange, StoreError> {
-        let last = match self.caches.slot_change {
-            Some(last) => last,
-            None => {
-                let row = Query::new("SELECT coalesce(max(change), 0) FROM slots")
-                    .fetch_one(self.conn.tx().await?)
-                    .await
-                    .map_err(StoreError::sql("find the last change of a slot"))?;
-                SlotChange(row.number(0)?)
-            }
-        };
-        let next = last.next().max(SlotChange(now.0));
-        self.caches.slot_change = Some(next);
-        Ok(next)
-    }
-
-    fn notify_slot(&mut self, roster: &Roster) {
-        let own = self.own.clone();
-        self.notifications.slots.extend(roster.mailboxes(&own));
+    async fn expire_slots(&mut self, before: Millis, rooms: &[RoomId]) -> Result<(), StoreError> {
+        self.flush().await?;
+        for room in rooms {
+            self.caches.slots.remove(room);
+        }
+        let bind = |query: Query, room: &RoomId| query.bind(room.as_bytes().as_slice());
+        let head = |query: Query| query.bind(sql(before.0));
+        EXPIRED_SLOTS.fetch_with(self.conn.tx().await?, head, rooms, bind).await.map(drop)
     }
 
     /// Deletes the slots of devices that have left a room, or all slots if this relay has left it.
@@ -354,6 +372,11 @@ impl Tx {
         left: &[RosterEntry],
         stays: bool,
     ) -> Result<(), StoreError> {
+        if stays && left.is_empty() {
+            return Ok(());
+        }
+        self.flush().await?;
+        self.caches.slots.remove(&room);
         let doing = SLOTS_OF_DEVICES.doing;
         if !stays {
             Query::new("DELETE FROM slots WHERE room = ?")

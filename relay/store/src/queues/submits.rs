@@ -139,8 +139,7 @@ impl Tx {
         if let Some(device) = self.device(&who).await? {
             device.window.take(hash);
         }
-        self.pending.taken.entry(id).or_default().extend(hash);
-        self.pending.devices.insert(who);
+        self.pending.windows.add(id, submitter.number, &hash);
         Ok(SubmitOutcome::Accepted)
     }
 

@@ -1,5 +1,7 @@
 //! Queries for a room's roster. Most questions need only a few of its thousands of rows.
 
+use std::sync::Arc;
+
 use posthouse_relay_rules::mailbox::MailboxKey;
 use posthouse_relay_rules::room::{Roster, RosterEntry};
 use posthouse_spec::{AccountId, DeviceId, Domain, Epoch, RoomId};
@@ -101,21 +103,24 @@ impl Store {
         Ok(relays)
     }
 
-    /// Returns the roster of an epoch, unless it has more than `most` devices.
+    /// Returns the current roster of a room, if the room is active and has at most `most` devices. A room with recent messages
+    /// needs no database read.
     ///
     /// # Errors
     /// The database cannot be read.
-    pub async fn small_roster(
-        &self,
-        room: RoomId,
-        epoch: Epoch,
-        most: usize,
-    ) -> Result<Option<Roster>, StoreError> {
-        let rows = of_members!("account, device, home", "LIMIT ?3", room, epoch)
-            .bind(sql(most as u64 + 1))
-            .fetch_all(self.readers())
-            .await
-            .map_err(StoreError::sql("read a roster"))?;
-        (rows.len() <= most).then(|| rows.iter().map(roster_entry).collect()).transpose()
+    pub async fn small_roster(&self, room: RoomId, most: usize) -> Result<Option<Arc<Roster>>, StoreError> {
+        let roster = match self.shared().rosters.find(&room) {
+            Some(roster) => roster,
+            None => {
+                let query = Query::new(
+                    "SELECT m.account, m.device, m.home FROM rooms r CROSS JOIN members m WHERE r.room = ? AND r.active = 1 \
+                     AND m.room = r.room AND m.from_epoch <= r.epoch AND (m.to_epoch IS NULL OR m.to_epoch > r.epoch) LIMIT ?",
+                );
+                let query = query.bind(room.as_bytes().as_slice()).bind(sql(most as u64 + 1));
+                let rows = self.rows("read a roster", query).await?;
+                Arc::new(rows.iter().map(roster_entry).collect::<Result<_, _>>()?)
+            }
+        };
+        Ok((1..=most).contains(&roster.devices()).then_some(roster))
     }
 }

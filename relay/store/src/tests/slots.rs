@@ -1,16 +1,23 @@
 //! Slots: only the latest version of each device is stored.
 
+use std::sync::Arc;
+
 use futures::future::join_all;
+use parking_lot::Mutex;
+use posthouse_relay_rules::quota::Quotas;
 use posthouse_spec::cbor::{Cbor as _, Octets};
-use posthouse_spec::client::socket::SlotPush;
+use posthouse_spec::client::socket::{Hello, SlotPush};
 use posthouse_spec::envelope::{Item, SlotItem};
 use posthouse_spec::slot::SlotKind;
-use posthouse_spec::{Epoch, LaneSeq, Millis, SlotChange, SlotTag, SlotVersion};
+use posthouse_spec::{
+    Epoch, Incarnation, LaneSeq, MailboxSeq, Millis, Number, SlotChange, SlotTag, SlotVersion,
+};
 use sqlx::AssertSqlSafe;
 
 use super::support::*;
 use crate::engine::query::Query;
 use crate::queues::slots::VISIBLE;
+use crate::types::StoreCallbacks;
 
 fn slot(tag: u8, version: u64, body: &str) -> SlotItem {
     SlotItem {
@@ -33,6 +40,7 @@ impl World {
     }
 
     async fn sees(&self, person: &Person, after: u64) -> Vec<SlotPush> {
+        self.store.settle().await.unwrap();
         self.store.slots_after(person.who, SlotChange(after), 1_000).await.unwrap()
     }
 }
@@ -113,6 +121,89 @@ async fn slots_leave_with_their_member_and_a_new_member_sees_no_old_ones() {
     assert_eq!(world.count("slots").await, 1, "bob's is gone");
     world.advance(Epoch(2), &[&world.anna]).await;
     assert_eq!(world.count("slots").await, 0);
+}
+
+#[tokio::test]
+async fn a_slot_that_is_only_in_the_journal_survives_a_crash() {
+    let mut world = World::with_room().await;
+    world.hears(vec![slot(2, 1, "replaced"), slot(3, 1, "bob"), slot(2, 1, "bob again")]).await;
+    assert!(world.store.has_unsettled());
+    world.die().await;
+    let seen = world.sees(&world.anna, 0).await;
+    assert_eq!(bodies(&seen), ["bob again"]);
+    // The clock stands still, so only the stored counter makes this change a later one.
+    world.puts(&world.alice, slot(1, 1, "alice")).await;
+    world.die().await;
+    assert_eq!(bodies(&world.sees(&world.anna, seen[0].change.0).await), ["alice"]);
+    assert_eq!(world.count("slot_outbox").await, 1);
+}
+
+#[tokio::test]
+async fn a_device_that_connects_gets_slots_and_mail_without_settled_tables() {
+    let folder = posthouse_tests::temporary_folder("posthouse-").unwrap();
+    let pushed = Arc::new(Mutex::new(Vec::new()));
+    let noted = Arc::clone(&pushed);
+    let slots = Arc::new(move |who, slot: Arc<SlotPush>| noted.lock().push((who, SlotPush::clone(&slot))));
+    let store =
+        open_with(folder.path(), StoreCallbacks { slots, ..StoreCallbacks::none() }, Quotas::default()).await;
+    let world = World::on(folder, store, Quotas::default()).await;
+    world.found(&[&world.alice, &world.anna]).await;
+    let pushed_to = |person: &Person| {
+        let all = pushed.lock();
+        bodies(
+            &all.iter()
+                .filter(|(who, _)| *who == person.who)
+                .map(|(_, slot)| slot.clone())
+                .collect::<Vec<_>>(),
+        )
+    };
+    world.submit(&world.alice, 1, b"in the table").await;
+    world.store.settle().await.unwrap();
+    world.submit(&world.alice, 2, b"in the journal").await;
+    world.puts(&world.alice, slot(1, 1, "first")).await;
+    world.puts(&world.alice, slot(1, 2, "second")).await;
+    assert_eq!([pushed_to(&world.alice), pushed_to(&world.anna)], [["", ""], ["first", "second"]]);
+
+    pushed.lock().clear();
+    let (incarnation, slots) = (Incarnation::new([1; 16]), Some(SlotChange(0)));
+    let hello =
+        Hello { version: 1, incarnation, acked: MailboxSeq(0), last_number: Number(0), slots, parts: None };
+    world.store.hello(world.anna.who, &hello).await.unwrap();
+    assert_eq!((pushed_to(&world.alice).len(), pushed_to(&world.anna)), (0, vec!["second".to_owned()]));
+    world.submit(&world.alice, 3, b"after the hello").await;
+    for (after, expected) in [(0, vec![1]), (1, vec![2, 3]), (3, vec![])] {
+        let items = world.store.pending(world.anna.who, MailboxSeq(after), 9, 999).await.unwrap();
+        assert_eq!(items.iter().map(|item| item.seq.0).collect::<Vec<_>>(), expected);
+    }
+    assert!(
+        world.store.slots_after(world.anna.who, SlotChange(0), 9).await.unwrap().is_empty(),
+        "nothing was settled"
+    );
+}
+
+#[tokio::test]
+async fn a_slot_expires_by_the_clock_even_if_the_changes_have_run_ahead_of_it() {
+    let world = World::with_room().await;
+    world.hears((1..=100).map(|version| slot(2, version, "old")).collect()).await;
+    world.store.put_slot(Millis(NOW.0 + 20), world.alice.who, slot(1, 1, "recent")).await.unwrap();
+    world.store.sweep(Millis(NOW.0 + 30), 20).await.unwrap();
+    assert_eq!(bodies(&world.sees(&world.anna, 0).await), ["recent"]);
+    world.hears(vec![slot(2, 1, "anew")]).await;
+    assert_eq!(bodies(&world.sees(&world.anna, 0).await), ["recent", "anew"]);
+}
+
+#[tokio::test]
+async fn ephemerals_follow_the_current_roster_with_and_without_the_cache() {
+    let mut world = World::with_room().await;
+    let devices = async |world: &World, most| {
+        world.store.small_roster(ROOM, most).await.unwrap().map(|roster| roster.devices())
+    };
+    world.submit(&world.alice, 1, b"fills the cache").await;
+    assert_eq!((devices(&world, 3).await, devices(&world, 2).await), (Some(3), None));
+    world.advance(Epoch(0), &[&world.alice, &world.bob]).await;
+    assert_eq!(devices(&world, 3).await, Some(2));
+    world.restart().await;
+    assert_eq!((devices(&world, 2).await, devices(&world, 1).await), (Some(2), None));
 }
 
 #[tokio::test]

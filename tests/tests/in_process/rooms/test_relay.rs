@@ -287,7 +287,7 @@ async fn parts(
     let (woken, slots) = (sessions.clone(), sessions.clone());
     let store_callbacks = StoreCallbacks {
         mailbox: Arc::new(move |who| woken.wake(&who)),
-        slots: Arc::new(move |who| slots.wake_slots(&who)),
+        slots: Arc::new(move |who, slot| slots.send_slot(&who, slot)),
         ..StoreCallbacks::none()
     };
     let store = Store::open(folder, own, "test", store_callbacks).await.expect("the store opens");

@@ -1,22 +1,26 @@
 //! CBOR encoding of a journal record: an array of the format version and the rows of each kind.
 //! Rows are arrays in the order of their fields.
 
+use std::sync::Arc;
+
 use bytes::Bytes;
 use posthouse_relay_rules::lane::Ledger;
 use posthouse_spec::cbor::{Reader, Writer};
 use posthouse_spec::envelope::LaneClass;
 use posthouse_spec::{Cbor, Incarnation, Malformed, Number};
 
-use super::{CursorRow, DeviceRow, LaneRow, Record};
+use super::{CursorRow, DeviceRow, LaneRow, Record, SlotRow, WindowRow};
 use crate::engine::items::{ItemKind, NewItem, Submitter};
 use crate::types::IncomingLaneId;
 
 /// Format version. A program that reads a later version refuses the store.
-const VERSION: u64 = 1;
+const VERSION: u64 = 2;
+/// Number of fields of a record, with its version.
+const FIELDS: usize = 9;
 
 impl Cbor for Record {
     fn write(&self, w: &mut Writer) {
-        w.array(7);
+        w.array(FIELDS);
         w.uint(VERSION);
         rows(w, &self.items, |w, (id, item)| {
             w.array(12);
@@ -37,15 +41,13 @@ impl Cbor for Record {
             w.uint(*bytes);
         });
         rows(w, &self.devices, |w, row| {
-            w.array(8);
+            w.array(6);
             w.int(row.id);
             row.incarnation.write(w);
-            row.accepted.write(w);
             row.acked.write(w);
             row.next.write(w);
             row.given.write(w);
             w.bool(row.greeted);
-            w.bytes(&row.taken);
         });
         rows(w, &self.lanes, |w, row| {
             w.array(8);
@@ -66,29 +68,33 @@ impl Cbor for Record {
             row.next.write(w);
             row.touched.write(w);
         });
+        rows(w, &self.windows, |w, row| {
+            w.array(3);
+            w.int(row.device);
+            row.accepted.write(w);
+            w.bytes(&row.taken);
+        });
+        rows(w, &self.slots, write_slot);
     }
 
     fn read(r: &mut Reader<'_>) -> Result<Self, Malformed> {
-        expect_len(r, 7)?;
-        if r.uint()? != VERSION {
-            return Err(Malformed::BadValue("a record of a newer version of this program"));
-        }
+        let is_first_version = match (r.array("a record", usize::MAX)?, r.uint()?) {
+            (7, 1) => true,
+            (FIELDS, VERSION) => false,
+            _ => return Err(Malformed::BadValue("a record of a newer version of this program")),
+        };
+        let mut windows = Vec::new();
         Ok(Self {
             items: read_rows(r, 12, |r| Ok((r.int()?, read_item(r)?)))?,
             mailbox: read_rows(r, 3, |r| Ok((r.int()?, Cbor::read(r)?, r.int()?)))?,
             outbox: read_rows(r, 4, |r| Ok((r.int()?, Cbor::read(r)?, r.int()?, r.uint()?)))?,
-            devices: read_rows(r, 8, |r| {
-                Ok(DeviceRow {
-                    id: r.int()?,
-                    incarnation: read_optional(r, Incarnation::read)?,
-                    accepted: Cbor::read(r)?,
-                    acked: Cbor::read(r)?,
-                    next: Cbor::read(r)?,
-                    given: Cbor::read(r)?,
-                    greeted: r.bool()?,
-                    taken: blob(r)?,
-                })
-            })?,
+            devices: match is_first_version {
+                true => read_rows(r, 8, |r| read_device_with_window(r, &mut windows))?,
+                false => read_rows(r, 6, |r| {
+                    let (id, incarnation) = (r.int()?, read_optional(r, Incarnation::read)?);
+                    read_positions(r, id, incarnation)
+                })?,
+            },
             lanes: read_rows(r, 8, |r| {
                 let (id, base) = (r.int()?, r.uint()?);
                 let ledger = Ledger {
@@ -105,8 +111,48 @@ impl Cbor for Record {
                 let lane = IncomingLaneId { origin, class, incarnation };
                 Ok(CursorRow { lane, next: Cbor::read(r)?, touched: Cbor::read(r)? })
             })?,
+            windows: match is_first_version {
+                true => windows,
+                false => read_rows(r, 3, |r| {
+                    Ok(WindowRow { device: r.int()?, accepted: Cbor::read(r)?, taken: blob(r)? })
+                })?,
+            },
+            slots: if is_first_version { Vec::new() } else { read_rows(r, 5, read_slot)? },
         })
     }
+}
+
+fn read_positions(
+    r: &mut Reader<'_>,
+    id: i64,
+    incarnation: Option<Incarnation>,
+) -> Result<DeviceRow, Malformed> {
+    let (acked, next, given) = (Cbor::read(r)?, Cbor::read(r)?, Cbor::read(r)?);
+    Ok(DeviceRow { id, incarnation, acked, next, given, greeted: r.bool()? })
+}
+
+/// Reads a device of version 1, whose row also contains its submits.
+fn read_device_with_window(r: &mut Reader<'_>, windows: &mut Vec<WindowRow>) -> Result<DeviceRow, Malformed> {
+    let (id, incarnation, accepted) = (r.int()?, read_optional(r, Incarnation::read)?, Cbor::read(r)?);
+    let row = read_positions(r, id, incarnation)?;
+    windows.push(WindowRow { device: id, accepted, taken: blob(r)? });
+    Ok(row)
+}
+
+fn write_slot(w: &mut Writer, row: &SlotRow) {
+    w.array(5);
+    w.int(row.id);
+    write_optional(w, row.device, Writer::int);
+    row.written.write(w);
+    row.slot.write(w);
+    rows(w, &row.peers, |w, peer| peer.write(w));
+}
+
+fn read_slot(r: &mut Reader<'_>) -> Result<SlotRow, Malformed> {
+    let (id, device) = (r.int()?, read_optional(r, Reader::int)?);
+    let (written, slot) = (Cbor::read(r)?, Arc::new(Cbor::read(r)?));
+    let peers = (0..r.array("relays", usize::MAX)?).map(|_| Cbor::read(r)).collect::<Result<_, _>>()?;
+    Ok(SlotRow { id, device, written, slot, peers })
 }
 
 fn rows<T>(w: &mut Writer, rows: &[T], write: impl Fn(&mut Writer, &T)) {
@@ -119,7 +165,7 @@ fn rows<T>(w: &mut Writer, rows: &[T], write: impl Fn(&mut Writer, &T)) {
 fn read_rows<T>(
     r: &mut Reader<'_>,
     fields: usize,
-    read: impl Fn(&mut Reader<'_>) -> Result<T, Malformed>,
+    mut read: impl FnMut(&mut Reader<'_>) -> Result<T, Malformed>,
 ) -> Result<Vec<T>, Malformed> {
     let count = r.array("rows", usize::MAX)?;
     (0..count)
@@ -179,9 +225,25 @@ fn blob(r: &mut Reader<'_>) -> Result<Vec<u8>, Malformed> {
 
 #[cfg(test)]
 mod tests {
-    use posthouse_spec::{Epoch, LaneSeq, MailboxSeq, Millis, RoomId};
+    use posthouse_spec::cbor::Octets;
+    use posthouse_spec::client::socket::SlotPush;
+    use posthouse_spec::slot::SlotKind;
+    use posthouse_spec::{Epoch, LaneSeq, MailboxSeq, Millis, RoomId, SlotChange, SlotTag, SlotVersion};
 
     use super::*;
+
+    #[test]
+    fn a_record_of_version_1_keeps_the_submits_of_a_device() {
+        let bytes =
+            [0x87, 1, 0x80, 0x80, 0x80, 0x81, 0x88, 9, 0xf6, 5, 2, 3, 4, 0xf5, 0x42, 7, 8, 0x80, 0x80];
+        let (acked, next, given) = (MailboxSeq(2), MailboxSeq(3), MailboxSeq(4));
+        let expected = Record {
+            devices: vec![DeviceRow { id: 9, incarnation: None, acked, next, given, greeted: true }],
+            windows: vec![WindowRow { device: 9, accepted: Number(5), taken: vec![7, 8] }],
+            ..Record::default()
+        };
+        assert_eq!(Record::from_cbor(&bytes).unwrap(), expected);
+    }
 
     #[test]
     fn a_record_comes_back_as_it_was() {
@@ -210,12 +272,27 @@ mod tests {
             devices: vec![DeviceRow {
                 id: 1,
                 incarnation: None,
-                accepted: Number(1),
                 acked: MailboxSeq(2),
                 next: MailboxSeq(3),
                 given: MailboxSeq(4),
                 greeted: true,
-                taken: vec![7; 16],
+            }],
+            windows: vec![WindowRow { device: 1, accepted: Number(2), taken: vec![7; 16] }],
+            slots: vec![SlotRow {
+                id: 2,
+                device: Some(1),
+                written: Millis(5),
+                slot: Arc::new(SlotPush {
+                    change: SlotChange(6),
+                    room: RoomId::new([1; 32]),
+                    origin: "a.example".parse().unwrap(),
+                    epoch: Epoch(3),
+                    tag: SlotTag::new([2; 16]),
+                    kind: SlotKind::Receipts,
+                    version: SlotVersion(4),
+                    body: Octets::new(vec![9; 64]).unwrap(),
+                }),
+                peers: vec!["b.example".parse().unwrap()],
             }],
             lanes: vec![LaneRow { id: 3, base: 5, ledger, bytes: 300 }],
             cursors: vec![CursorRow {

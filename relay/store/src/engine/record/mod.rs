@@ -2,19 +2,21 @@
 
 mod encoding;
 
-use std::collections::HashMap;
+use std::collections::{BTreeMap, HashMap};
+use std::sync::Arc;
 
 use posthouse_relay_rules::lane::Ledger;
 use posthouse_relay_rules::mailbox::HASH_LEN;
+use posthouse_spec::client::socket::SlotPush;
 use posthouse_spec::limits::SUBMIT_WINDOW;
-use posthouse_spec::{Incarnation, LaneSeq, MailboxSeq, Millis, Number};
+use posthouse_spec::{Domain, Incarnation, LaneSeq, MailboxSeq, Millis, Number};
 use sqlx::AssertSqlSafe;
 
 use super::cache::{DeviceEntry, LaneEntry};
 use super::columns::sql;
 use super::error::StoreError;
 use super::query::{Connection, Query};
-use super::rows::{Batch, CHUNKS};
+use super::rows::{Batch, CHUNKS, Insert};
 use super::welcomes;
 use crate::engine::items::NewItem;
 use crate::types::IncomingLaneId;
@@ -33,27 +35,75 @@ pub(crate) struct Record {
     pub(crate) devices: Vec<DeviceRow>,
     pub(crate) lanes: Vec<LaneRow>,
     pub(crate) cursors: Vec<CursorRow>,
+    pub(crate) windows: Vec<WindowRow>,
+    pub(crate) slots: Vec<SlotRow>,
 }
 
-/// State of a device.
+/// State of a device's mailbox.
 #[derive(Debug, PartialEq, Eq)]
 pub(crate) struct DeviceRow {
     pub(crate) id: i64,
     incarnation: Option<Incarnation>,
-    accepted: Number,
     pub(crate) acked: MailboxSeq,
     next: MailboxSeq,
     given: MailboxSeq,
     greeted: bool,
-    /// Hashes to append to those in the row.
+}
+
+impl From<&DeviceEntry> for DeviceRow {
+    fn from(&DeviceEntry { id, incarnation, acked, next, given, greeted, .. }: &DeviceEntry) -> Self {
+        Self { id, incarnation, acked, next, given, greeted }
+    }
+}
+
+/// Submits that were accepted from a device.
+#[derive(Debug, PartialEq, Eq)]
+pub(crate) struct WindowRow {
+    pub(crate) device: i64,
+    /// Number of the last one.
+    pub(crate) accepted: Number,
+    /// Their hashes, to append to those in the row.
     pub(crate) taken: Vec<u8>,
 }
 
-impl DeviceRow {
-    pub(crate) fn new(entry: &DeviceEntry, taken: Vec<u8>) -> Self {
-        let DeviceEntry { id, incarnation, acked, next, given, greeted, .. } = *entry;
-        Self { id, incarnation, accepted: entry.window.accepted(), acked, next, given, greeted, taken }
+/// The accepted submits of many devices.
+#[derive(Debug, Default)]
+pub(crate) struct Windows(BTreeMap<i64, WindowRow>);
+
+impl Windows {
+    /// Adds later submits of a device.
+    pub(crate) fn add(&mut self, device: i64, accepted: Number, hashes: &[u8]) {
+        let row = self.0.entry(device).or_insert(WindowRow { device, accepted, taken: Vec::new() });
+        row.accepted = accepted;
+        row.taken.extend_from_slice(hashes);
     }
+
+    pub(crate) fn extend(&mut self, later: Vec<WindowRow>) {
+        for row in later {
+            self.add(row.device, row.accepted, &row.taken);
+        }
+    }
+
+    pub(crate) fn is_empty(&self) -> bool {
+        self.0.is_empty()
+    }
+
+    /// Removes and returns all rows.
+    pub(crate) fn take(&mut self) -> Vec<WindowRow> {
+        std::mem::take(&mut self.0).into_values().collect()
+    }
+}
+
+/// New content of a slot.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) struct SlotRow {
+    pub(crate) id: i64,
+    /// Row of the device that wrote it, if that is a local one.
+    pub(crate) device: Option<i64>,
+    pub(crate) written: Millis,
+    pub(crate) slot: Arc<SlotPush>,
+    /// The other relays that must get it.
+    pub(crate) peers: Vec<Domain>,
 }
 
 /// State of an outgoing lane.
@@ -86,44 +136,46 @@ pub(crate) struct CursorRow {
     pub(crate) touched: Millis,
 }
 
-const ITEMS: Batch = Batch {
-    head: "INSERT INTO items (id, kind, room, hub, epoch, origin, received, submitter, number, relays, \
-           body, mark, welcome, welcome_bytes) VALUES",
-    row: "(?,?,?,?,?,?,?,?,?,?,?,?,?,?)",
+const ITEMS: Insert = Insert {
+    into: "items (id, kind, room, hub, epoch, origin, received, submitter, number, relays, body, mark, \
+           welcome, welcome_bytes)",
     tail: "",
     doing: "store items",
 };
-const MAILBOX: Batch = Batch {
-    head: "INSERT INTO mailbox (device, seq, item) VALUES",
-    row: "(?,?,?)",
-    tail: "",
-    doing: "add items to mailboxes",
-};
-const OUTBOX: Batch = Batch {
-    head: "INSERT INTO outbox (lane, seq, item, bytes) VALUES",
-    row: "(?,?,?,?)",
-    tail: "",
-    doing: "add items to lanes",
-};
-const DEVICE_STATE: Batch = Batch {
-    head: "INSERT INTO device_state (device, incarnation, accepted, acked, next, given, greeted, taken) \
-           VALUES",
-    row: "(?,?,?,?,?,?,?,?)",
-    // SQLite returns the concatenation of two blobs as text with the same bytes, and a substring of
-    // nothing as NULL. Hashes outside of the credit window are cut off.
-    tail: "ON CONFLICT (device) DO UPDATE SET incarnation = excluded.incarnation, \
-           accepted = excluded.accepted, acked = excluded.acked, \
-           next = excluded.next, given = excluded.given, greeted = excluded.greeted, \
-           taken = coalesce(substr(CAST(device_state.taken || excluded.taken AS BLOB), -2048), x'')",
+const MAILBOX: Insert =
+    Insert { into: "mailbox (device, seq, item)", tail: "", doing: "add items to mailboxes" };
+const OUTBOX: Insert =
+    Insert { into: "outbox (lane, seq, item, bytes)", tail: "", doing: "add items to lanes" };
+const DEVICE_STATE: Insert = Insert {
+    into: "device_state (device, incarnation, acked, next, given, greeted)",
+    tail: "ON CONFLICT (device) DO UPDATE SET incarnation = excluded.incarnation, acked = excluded.acked, \
+           next = excluded.next, given = excluded.given, greeted = excluded.greeted",
     doing: "store the state of devices",
 };
-const DEVICE_STATE_POSTGRES: Batch = Batch {
-    tail: "ON CONFLICT (device) DO UPDATE SET incarnation = excluded.incarnation, \
-           accepted = excluded.accepted, acked = excluded.acked, \
-           next = excluded.next, given = excluded.given, greeted = excluded.greeted, \
-           taken = substr(device_state.taken || excluded.taken, \
-           length(device_state.taken) + length(excluded.taken) - 2048 + 1)",
-    ..DEVICE_STATE
+const WINDOWS: Insert = Insert {
+    into: "submit_windows (device, accepted, taken)",
+    // SQLite returns the concatenation of two blobs as text with the same bytes, and a substring of
+    // nothing as NULL. Hashes outside of the credit window are cut off.
+    tail: "ON CONFLICT (device) DO UPDATE SET accepted = excluded.accepted, \
+           taken = coalesce(substr(CAST(submit_windows.taken || excluded.taken AS BLOB), -2048), x'')",
+    doing: "store the numbers of submits",
+};
+const WINDOWS_POSTGRES: Insert = Insert {
+    tail: "ON CONFLICT (device) DO UPDATE SET accepted = excluded.accepted, \
+           taken = substr(submit_windows.taken || excluded.taken, \
+           length(submit_windows.taken) + length(excluded.taken) - 2048 + 1)",
+    ..WINDOWS
+};
+const SLOTS: Insert = Insert {
+    into: "slots (id, room, origin, kind, tag, version, epoch, change, device, written, body)",
+    tail: "ON CONFLICT (id) DO UPDATE SET tag = excluded.tag, version = excluded.version, epoch = excluded.epoch, \
+           change = excluded.change, written = excluded.written, body = excluded.body",
+    doing: "store slots",
+};
+const SLOT_OUTBOX: Insert = Insert {
+    into: "slot_outbox (peer, slot, change)",
+    tail: "ON CONFLICT (peer, slot) DO UPDATE SET change = excluded.change",
+    doing: "add slots to lanes",
 };
 /// Length of the hashes of a credit window, bytes.
 const MAX_TAKEN: usize = 2048;
@@ -142,9 +194,8 @@ const READ_ITEMS_POSTGRES: Batch = Batch {
            WHERE device = column1 AND seq <= column2 OFFSET 0) m)) RETURNING item",
     doing: "delete acknowledged items from mailboxes",
 };
-const CURSORS: Batch = Batch {
-    head: "INSERT INTO cursors (origin, class, incarnation, next, touched) VALUES",
-    row: "(?,?,?,?,?)",
+const CURSORS: Insert = Insert {
+    into: "cursors (origin, class, incarnation, next, touched)",
     tail: "ON CONFLICT (origin, class, incarnation) DO UPDATE \
            SET next = excluded.next, touched = excluded.touched",
     doing: "store the cursors of lanes",
@@ -154,20 +205,20 @@ impl Record {
     /// Returns one record with the effect of successive ones.
     pub(crate) fn merged(records: Vec<Self>) -> Self {
         let (mut all, mut lanes, mut cursors) = (Self::default(), HashMap::new(), HashMap::new());
-        let mut devices = HashMap::<i64, DeviceRow>::new();
+        let (mut devices, mut windows, mut slots) = (BTreeMap::new(), Windows::default(), BTreeMap::new());
         for record in records {
             all.items.extend(record.items);
             all.mailbox.extend(record.mailbox);
             all.outbox.extend(record.outbox);
-            for row in record.devices {
-                let mut taken = devices.remove(&row.id).map(|earlier| earlier.taken).unwrap_or_default();
-                taken.extend(&row.taken);
-                devices.insert(row.id, DeviceRow { taken, ..row });
-            }
+            devices.extend(record.devices.into_iter().map(|row| (row.id, row)));
+            windows.extend(record.windows);
+            slots.extend(record.slots.into_iter().map(|row| (row.id, row)));
             lanes.extend(record.lanes.into_iter().map(|row| (row.id, row)));
             cursors.extend(record.cursors.into_iter().map(|row| (row.lane.clone(), row)));
         }
         all.devices.extend(devices.into_values());
+        all.windows = windows.take();
+        all.slots.extend(slots.into_values());
         all.lanes.extend(lanes.into_values());
         all.cursors.extend(cursors.into_values());
         all
@@ -175,6 +226,12 @@ impl Record {
 
     /// Writes the rows to their tables.
     pub(crate) async fn write_rows(&self, conn: &mut Connection) -> Result<(), StoreError> {
+        self.write_queues(conn).await?;
+        self.write_states(conn).await?;
+        self.write_slots(conn).await
+    }
+
+    async fn write_queues(&self, conn: &mut Connection) -> Result<(), StoreError> {
         ITEMS
             .run(conn, &self.items, |query, (id, item)| {
                 query
@@ -203,19 +260,57 @@ impl Record {
             .run(conn, &self.outbox, |query, (lane, row, item, bytes)| {
                 query.bind(*lane).bind(sql(row.0)).bind(*item).bind(sql(*bytes))
             })
+            .await
+    }
+
+    async fn write_slots(&self, conn: &mut Connection) -> Result<(), StoreError> {
+        let Some(last) = self.slots.iter().map(|row| row.slot.change).max() else { return Ok(()) };
+        SLOTS
+            .run(conn, &self.slots, |query, SlotRow { id, device, written, slot, .. }| {
+                query
+                    .bind(*id)
+                    .bind(slot.room.as_bytes().as_slice())
+                    .bind(slot.origin.as_str())
+                    .bind(sql(slot.kind.code()))
+                    .bind(slot.tag.as_bytes().as_slice())
+                    .bind(sql(slot.version.0))
+                    .bind(sql(slot.epoch.0))
+                    .bind(sql(slot.change.0))
+                    .bind(*device)
+                    .bind(sql(written.0))
+                    .bind(&slot.body[..])
+            })
             .await?;
-        let device_state = if conn.is_postgres() { DEVICE_STATE_POSTGRES } else { DEVICE_STATE };
-        device_state
+        let lacking: Vec<_> =
+            self.slots.iter().flat_map(|row| row.peers.iter().map(move |peer| (peer, row))).collect();
+        SLOT_OUTBOX
+            .run(conn, &lacking, |query, (peer, row)| {
+                query.bind(peer.as_str()).bind(row.id).bind(sql(row.slot.change.0))
+            })
+            .await?;
+        let counted = Query::new("UPDATE owner SET slot_change = ?").bind(sql(last.0)).execute(conn).await;
+        counted.map(drop).map_err(StoreError::sql(SLOTS.doing))
+    }
+
+    async fn write_states(&self, conn: &mut Connection) -> Result<(), StoreError> {
+        DEVICE_STATE
             .run(conn, &self.devices, |query, row| {
                 query
                     .bind(row.id)
                     .bind(row.incarnation.as_ref().map(|i| i.as_bytes().as_slice()))
-                    .bind(sql(row.accepted.0))
                     .bind(sql(row.acked.0))
                     .bind(sql(row.next.0))
                     .bind(sql(row.given.0))
                     .bind(row.greeted)
-                    .bind(&row.taken[row.taken.len().saturating_sub(MAX_TAKEN)..])
+            })
+            .await?;
+        let windows = if conn.is_postgres() { WINDOWS_POSTGRES } else { WINDOWS };
+        windows
+            .run(conn, &self.windows, |query, WindowRow { device, accepted, taken }| {
+                query
+                    .bind(*device)
+                    .bind(sql(accepted.0))
+                    .bind(&taken[taken.len().saturating_sub(MAX_TAKEN)..])
             })
             .await?;
         LANES
