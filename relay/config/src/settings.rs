@@ -307,7 +307,7 @@ impl Config {
             form.wrong(
                 "http.buffers_mb",
                 "it is too small for the transfer of a file",
-                format!("set it to {MIN_BUFFERS_MB} or more"),
+                &format!("set it to {MIN_BUFFERS_MB} or more"),
             );
         }
         // Only a proxy on this machine reaches a loopback address. A private address in its header is that of a client.
