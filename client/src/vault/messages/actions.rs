@@ -154,6 +154,10 @@ pub(crate) fn take_waiting(
     within: &ConversationId,
     named: &MessageId,
 ) -> Result<Vec<ActionRow>, VaultError> {
+    // This runs for each new message, and `RETURNING` costs a temporary table even if nothing matches.
+    if !db.exists("SELECT 1 FROM marks WHERE target = ?", params![named.as_bytes()])? {
+        return Ok(Vec::new());
+    }
     db.all(
         "DELETE FROM marks WHERE target = ? AND conversation = ? AND kind IN ('edit', 'deletion') RETURNING *",
         params![named.as_bytes(), within.id()],

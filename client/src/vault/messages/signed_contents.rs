@@ -66,6 +66,10 @@ pub(crate) fn remove_impostor(
     account: &AccountId,
     id: &MessageId,
 ) -> Result<(), VaultError> {
+    // This runs for each new message, and a deletion opens all indexes of the table even if nothing matches.
+    if !db.exists("SELECT 1 FROM messages WHERE id = ?", params![id.as_bytes()])? {
+        return Ok(());
+    }
     db.run(
         "DELETE FROM messages WHERE id = ? AND +account <> ? AND details ->> '$.notice.notice' = 'passed-on'",
         params![id.as_bytes(), account.as_bytes()],

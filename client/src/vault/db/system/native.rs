@@ -8,6 +8,10 @@ use rusqlite::{Connection, Error, ErrorCode, OpenFlags};
 use crate::error::{ClientError, VaultError};
 use crate::system::path_for_sqlite;
 
+/// Number of pages from which the write-ahead log is copied into the database: 16 MiB. One batch of messages exceeds SQLite's default,
+/// and most of its pages change again with the next one.
+const LOG_PAGES: u32 = 4096;
+
 /// The first opening in a process sets up the cipher, after SQLite has told other threads that it is ready. Their keys would be refused.
 static OPENING: Mutex<()> = Mutex::new(());
 
@@ -21,6 +25,7 @@ pub(crate) async fn open_database(path: &Path, set_key: &str) -> Result<Connecti
     connection.execute_batch("PRAGMA cipher_log_level = NONE")?;
     connection.execute_batch(set_key)?;
     connection.execute_batch("PRAGMA locking_mode = EXCLUSIVE; PRAGMA journal_mode = WAL")?;
+    connection.pragma_update(None, "wal_autocheckpoint", LOG_PAGES)?;
     Ok(connection)
 }
 
