@@ -17,6 +17,8 @@ const CONNECTED: f64 = 0.2;
 const LOGINS: f64 = 20.0;
 /// Maximum number of connections of one relay.
 const MOST_CONNECTIONS: f64 = 250_000.0;
+/// Share of its rate below which a run counts as overloaded. A relay then merges receipts, and seems cheaper than it is.
+const KEPT_UP: f64 = 0.9;
 const DAY: f64 = 86_400.0;
 const KIB_IN_GIB: f64 = 1024.0 * 1024.0;
 
@@ -40,8 +42,8 @@ const LOADS: [Load; 3] = [
     },
 ];
 
-/// CPU seconds per message as a function of the messages per second. A busier relay needs less per
-/// message, because more messages share a wake-up, a write and a flush.
+/// CPU seconds per message, with its typing and receipts, as a function of one relay's messages per second. A busier relay needs
+/// less per message, because more messages share a wake-up, a write and a flush.
 #[derive(Debug, Clone, PartialEq)]
 struct Curve(Vec<(f64, f64)>);
 
@@ -102,17 +104,22 @@ impl Costs {
         let of = |scenario: &'static str| {
             rows.iter().rev().filter(is_over_tls).filter(move |row| row["scenario"] == scenario)
         };
-        let curve = |scenario| {
-            let mut points: Vec<(f64, f64)> = of(scenario)
+        let curve = |is_abroad: bool| {
+            let mut points: Vec<(f64, f64)> = of("people")
                 .filter_map(|row| {
                     let cost = row["relay_cpu_s_per_1000"].as_f64()? / 1000.0;
-                    Some((row["settings"]["messages_per_s"].as_f64()?, cost))
+                    let (rate, relays) = (row["settings"]["messages_per_s"].as_f64()?, row["settings"]["relays"].as_f64()?);
+                    let has_kept_up = row["delivered_per_s"].as_f64()? >= rate * KEPT_UP;
+                    (has_kept_up && is_abroad == (relays > 1.0)).then_some((rate / relays, cost))
                 })
                 .collect();
             points.sort_by(|(a, _), (b, _)| a.total_cmp(b));
             points.dedup_by(|(a, _), (b, _)| a == b);
             match points[..] {
-                [] => bail!("the rows contain no run of `{scenario}` over TLS: {HOW}"),
+                [] => {
+                    let relays = if is_abroad { "several relays" } else { "one relay" };
+                    bail!("the rows contain no run of `people` on {relays} over TLS that reached its rate: {HOW}")
+                }
                 _ => Ok(Curve(points)),
             }
         };
@@ -121,8 +128,8 @@ impl Costs {
             found.with_context(|| format!("the rows contain no `{figure}` of `idle` over TLS: {HOW}"))
         };
         Ok(Self {
-            home: curve("latency")?,
-            abroad: curve("distance")?,
+            home: curve(false)?,
+            abroad: curve(true)?,
             login: idle("relay_cpu_ms_per_login")? / 1000.0,
             connection: idle("rss_kib_per_connection")?,
         })
@@ -156,8 +163,8 @@ impl Costs {
 
 /// Commands that measure the costs. A relay sends to many others, so few of its messages share an
 /// envelope.
-const HOW: &str = "run `posthouse-bench latency distance --tls --relays 20 --json --per-second N` for some N, and `posthouse-bench idle \
-                   --tls --json`";
+const HOW: &str = "run `posthouse-bench people --tls --json --per-second N` for some N, without and with `--relays 20`, and \
+                   `posthouse-bench idle --tls --json`";
 
 /// Writes a table with the relays that each load needs.
 pub(crate) fn write(lines: impl BufRead, out: &mut impl Write) -> Result<()> {
@@ -189,7 +196,7 @@ fn table(costs: &Costs, out: &mut impl Write) -> io::Result<()> {
         out,
         "\nAssumed: {:.0} % of the messages go to another relay; a relay uses at most {:.0} % of its core, and holds at most \
          {MOST_CONNECTIONS:.0} connections; the peak is {PEAK:.0} times the average, {:.0} % of the day's users are connected then, and each \
-         connects {LOGINS:.0} times a day. Clients speak TLS. An image counts as a message, without its bytes.",
+         connects {LOGINS:.0} times a day. Clients speak TLS, and send typing notifications and receipts. An image counts as a message, without its bytes.",
         ABROAD * 100.0,
         USED * 100.0,
         CONNECTED * 100.0
@@ -200,12 +207,14 @@ fn table(costs: &Costs, out: &mut impl Write) -> io::Result<()> {
 mod tests {
     use super::*;
 
-    const ROWS: &str = r#"{"scenario":"latency","relay_cpu_s_per_1000":9.0,"settings":{"tls":true,"messages_per_s":10000}}
-{"scenario":"latency","relay_cpu_s_per_1000":0.1,"settings":{"tls":true,"messages_per_s":100}}
+    const ROWS: &str = r#"{"scenario":"people","delivered_per_s":9900,"relay_cpu_s_per_1000":9.0,"settings":{"tls":true,"relays":1,"messages_per_s":10000}}
+{"scenario":"people","delivered_per_s":100,"relay_cpu_s_per_1000":0.1,"settings":{"tls":true,"relays":1,"messages_per_s":100}}
 
-{"scenario":"latency","relay_cpu_s_per_1000":0.01,"settings":{"tls":true,"messages_per_s":10000}}
-{"scenario":"latency","relay_cpu_s_per_1000":7.0,"settings":{"tls":false,"messages_per_s":10000}}
-{"scenario":"distance","relay_cpu_s_per_1000":0.03,"settings":{"tls":true,"messages_per_s":200}}
+{"scenario":"people","delivered_per_s":9900,"relay_cpu_s_per_1000":0.01,"settings":{"tls":true,"relays":1,"messages_per_s":10000}}
+{"scenario":"people","delivered_per_s":9900,"relay_cpu_s_per_1000":7.0,"settings":{"tls":false,"relays":1,"messages_per_s":10000}}
+{"scenario":"people","delivered_per_s":12000,"relay_cpu_s_per_1000":0.001,"settings":{"tls":true,"relays":1,"messages_per_s":20000}}
+{"scenario":"latency","delivered_per_s":1000,"relay_cpu_s_per_1000":0.001,"settings":{"tls":true,"relays":1,"messages_per_s":1000}}
+{"scenario":"people","delivered_per_s":4000,"relay_cpu_s_per_1000":0.03,"settings":{"tls":true,"relays":20,"messages_per_s":4000}}
 {"scenario":"idle","relay_cpu_ms_per_login":1.0,"rss_kib_per_connection":8.0,"settings":{"tls":true}}
 "#;
 
@@ -214,13 +223,13 @@ mod tests {
     }
 
     #[test]
-    fn costs_lie_between_those_that_were_measured_over_tls_and_the_newest_count() {
+    fn costs_lie_between_the_newest_runs_of_people_over_tls_that_kept_up() {
         let costs = Costs::read(ROWS.as_bytes()).unwrap();
         for (rate, expected) in [(1.0, 1e-4), (100.0, 1e-4), (1000.0, 1e-4 / 10f64.sqrt()), (1e9, 1e-5)] {
             let found = costs.home.at(rate);
             assert!(is_about(found, expected), "{found} at {rate}");
         }
-        assert!(is_about(costs.abroad.at(7.0), 3e-5));
+        assert!(matches!(costs.abroad.0[..], [(rate, cost)] if is_about(rate, 200.0) && is_about(cost, 3e-5)));
     }
 
     #[test]
@@ -236,7 +245,7 @@ mod tests {
 
     #[test]
     fn a_missing_figure_is_named_with_the_command_that_measures_it() {
-        for (without, words) in [("idle", "idle --tls"), ("distance", "latency distance --tls")] {
+        for (without, words) in [("idle", "idle --tls"), (r#""relays":20"#, "on several relays")] {
             let rest: Vec<&str> = ROWS.lines().filter(|row| !row.contains(without)).collect();
             let error = Costs::read(rest.join("\n").as_bytes()).unwrap_err().to_string();
             assert!(error.contains(words), "{error}");
