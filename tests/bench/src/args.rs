@@ -305,6 +305,8 @@ impl Scenario {
             Self::Compare => &[
                 "delivered_per_s",
                 "relay_cpu_s_per_1000",
+                "people_cpu_us_per_message_ratio_to_ejabberd",
+                "people_cpu_us_per_message_ratio_to_prosody",
                 "cpu_s_per_1000_ratio_to_ejabberd",
                 "cpu_s_per_1000_ratio_to_prosody",
                 "kib_per_connection_ratio_to_ejabberd",
@@ -513,7 +515,7 @@ pub(crate) struct Args {
     #[arg(long, value_name = "FIGURE<=NUMBER")]
     pub(crate) require: Vec<Requirement>,
     /// Run nothing, and compute how many relays some loads need. The file contains lines that
-    /// `--json` printed for latency and distance at several rates, and for idle.
+    /// `--json` printed for people at several rates, on one relay and on several, and for idle.
     #[arg(long, value_name = "FILE", conflicts_with = "scenarios")]
     pub(crate) plan: Option<PathBuf>,
     /// Run series with growing load and size, report how the cost of one unit changes, and draw it

@@ -108,7 +108,8 @@ impl Costs {
             let mut points: Vec<(f64, f64)> = of("people")
                 .filter_map(|row| {
                     let cost = row["relay_cpu_s_per_1000"].as_f64()? / 1000.0;
-                    let (rate, relays) = (row["settings"]["messages_per_s"].as_f64()?, row["settings"]["relays"].as_f64()?);
+                    let (rate, relays) =
+                        (row["settings"]["messages_per_s"].as_f64()?, row["settings"]["relays"].as_f64()?);
                     let has_kept_up = row["delivered_per_s"].as_f64()? >= rate * KEPT_UP;
                     (has_kept_up && is_abroad == (relays > 1.0)).then_some((rate / relays, cost))
                 })
@@ -118,7 +119,9 @@ impl Costs {
             match points[..] {
                 [] => {
                     let relays = if is_abroad { "several relays" } else { "one relay" };
-                    bail!("the rows contain no run of `people` on {relays} over TLS that reached its rate: {HOW}")
+                    bail!(
+                        "the rows contain no run of `people` on {relays} over TLS that reached its rate: {HOW}"
+                    )
                 }
                 _ => Ok(Curve(points)),
             }
@@ -229,7 +232,9 @@ mod tests {
             let found = costs.home.at(rate);
             assert!(is_about(found, expected), "{found} at {rate}");
         }
-        assert!(matches!(costs.abroad.0[..], [(rate, cost)] if is_about(rate, 200.0) && is_about(cost, 3e-5)));
+        assert!(
+            matches!(costs.abroad.0[..], [(rate, cost)] if is_about(rate, 200.0) && is_about(cost, 3e-5))
+        );
     }
 
     #[test]

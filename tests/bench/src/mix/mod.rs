@@ -8,11 +8,13 @@ mod person;
 mod population;
 mod relay_line;
 mod script;
+mod xmpp_line;
 
 use anyhow::Result;
 
 pub(crate) use population::{Population, Turn, Usage};
 pub(crate) use relay_line::RelayLine;
+pub(crate) use xmpp_line::XmppLine;
 
 /// What one person tells the other.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

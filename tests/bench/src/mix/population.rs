@@ -85,9 +85,6 @@ impl Population {
     }
 
     /// Lets the people send `rate` messages per second, and measures the server for `time`.
-    ///
-    /// # Errors
-    /// A [`DeliveryError`] unless each message has arrived once and in order, and its sender has the receipt.
     pub(crate) async fn turn(
         &mut self,
         rate: u32,
@@ -120,14 +117,19 @@ impl Population {
     pub(crate) async fn send_one(&mut self) -> Result<()> {
         self.perform_all(Action::Connect).await?;
         self.perform([Action::Type, Action::Send].map(|action| Step { person: 0, action }).into()).await?;
-        self.finish().await
+        self.finish().await?;
+        self.check()
     }
 
     /// Connects everybody until all messages and receipts have arrived, and then disconnects them.
     async fn finish(&mut self) -> Result<()> {
         self.perform_all(Action::Connect).await?;
         self.wait(|board| board.tally.delivered >= board.sent && board.known_as_read >= board.sent).await?;
-        self.perform_all(Action::Leave).await?;
+        self.perform_all(Action::Leave).await
+    }
+
+    /// Fails with a [`DeliveryError`] unless each message so far has arrived once and in order, and its sender has the receipt.
+    pub(crate) fn check(&self) -> Result<()> {
         let board = self.board.borrow();
         let Tally { delivered, duplicated, reordered, .. } = board.tally;
         let (sent, read) = (board.sent, board.known_as_read);

@@ -176,7 +176,12 @@ impl Rounds {
     }
 
     fn medians(self) -> impl Iterator<Item = (String, Value)> {
-        self.0.into_iter().map(|(figure, values)| (figure, json!(rounded(median(values), 2))))
+        self.medians_to(2)
+    }
+
+    /// Returns the medians with this many decimals.
+    fn medians_to(self, digits: i32) -> impl Iterator<Item = (String, Value)> {
+        self.0.into_iter().map(move |(figure, values)| (figure, json!(rounded(median(values), digits))))
     }
 }
 

@@ -1,5 +1,5 @@
 //! Minimal XMPP client (RFC 6120 and 6121): accounts by XEP-0077, plain passwords, and chat
-//! messages.
+//! messages with their states and receipts.
 
 use std::net::SocketAddr;
 use std::time::Duration;
@@ -9,7 +9,7 @@ use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use bytes::Bytes;
 use quick_xml::Reader;
-use quick_xml::events::Event;
+use quick_xml::events::{BytesStart, Event};
 use tokio::io::{AsyncWriteExt as _, BufReader};
 use tokio::net::TcpStream;
 use tokio::net::tcp::{OwnedReadHalf, OwnedWriteHalf};
@@ -31,9 +31,27 @@ const READ_AHEAD: usize = 1024;
 pub(crate) struct XmppSession {
     output: OwnedWriteHalf,
     unwritten: Vec<u8>,
-    /// Texts of the received messages.
-    texts: mpsc::Receiver<Result<Bytes>>,
+    arrivals: mpsc::Receiver<Result<Arrival>>,
+    /// What has arrived while an answer was awaited.
+    early: Vec<Arrival>,
     reading: JoinHandle<()>,
+}
+
+/// Something that the server has sent.
+#[derive(Debug, PartialEq, Eq)]
+pub(crate) enum Arrival {
+    /// The text of a message.
+    Text(Bytes),
+    /// The chat state `composing`.
+    Composing,
+    /// The delivery receipt for the message with this id.
+    Received(u64),
+    /// The marker that the message with this id was read.
+    Displayed(u64),
+    /// The user's own presence.
+    Presence,
+    /// The answer to a request.
+    Answer,
 }
 
 /// Two users after the login, of whom one writes to the other.
@@ -77,11 +95,54 @@ impl XmppSession {
         stream.greet().await?;
         stream.say("<iq type='set' id='bind'><bind xmlns='urn:ietf:params:xml:ns:xmpp-bind'/></iq>").await?;
         stream.until("iq").await?;
-        stream.say("<presence/>").await?;
-        stream.until("presence").await?;
-        let (found, texts) = mpsc::channel(READ_AHEAD);
+        let (found, arrivals) = mpsc::channel(READ_AHEAD);
         let reading = tokio::spawn(read(stream.input, found));
-        Ok(Self { output: stream.output, unwritten: Vec::new(), texts, reading })
+        let mut session =
+            Self { output: stream.output, unwritten: Vec::new(), arrivals, early: Vec::new(), reading };
+        session.ask("<presence/>", Arrival::Presence).await?;
+        Ok(session)
+    }
+
+    /// Sends XML.
+    pub(crate) async fn say(&mut self, text: &str) -> Result<()> {
+        Ok(self.output.write_all(text.as_bytes()).await?)
+    }
+
+    /// Waits until something has arrived, and returns all of it. Cancel safe.
+    pub(crate) async fn next(&mut self) -> Result<Vec<Arrival>> {
+        if self.early.is_empty() {
+            self.early.push(self.arrivals.recv().await.context("the reader has ended")??);
+        }
+        while let Ok(arrival) = self.arrivals.try_recv() {
+            self.early.push(arrival?);
+        }
+        Ok(std::mem::take(&mut self.early))
+    }
+
+    /// Logs out. Returns what has arrived meanwhile.
+    pub(crate) async fn close(mut self) -> Result<Vec<Arrival>> {
+        // After the answer, the server stores messages instead of writing them to a stream that is closing.
+        let leave =
+            "<presence type='unavailable'/><iq type='get' id='last'><ping xmlns='urn:xmpp:ping'/></iq>";
+        self.ask(leave, Arrival::Answer).await?;
+        self.say("</stream:stream>").await?;
+        while let Ok(Some(Ok(arrival))) = timeout(PATIENCE, self.arrivals.recv()).await {
+            self.early.push(arrival);
+        }
+        Ok(std::mem::take(&mut self.early))
+    }
+
+    async fn ask(&mut self, text: &str, answer: Arrival) -> Result<()> {
+        self.say(text).await?;
+        loop {
+            let waited = timeout(PATIENCE, self.arrivals.recv()).await;
+            let arrival =
+                waited.ok().flatten().with_context(|| format!("the server does not answer `{text}`"))??;
+            if arrival == answer {
+                return Ok(());
+            }
+            self.early.push(arrival);
+        }
     }
 }
 
@@ -146,29 +207,52 @@ impl Stream {
     }
 }
 
-/// Forwards the text of every message.
-async fn read(mut input: Reader<BufReader<OwnedReadHalf>>, found: mpsc::Sender<Result<Bytes>>) {
-    let (mut buffer, mut in_body) = (Vec::new(), false);
+/// Forwards what arrives, until the stream ends.
+async fn read(mut input: Reader<BufReader<OwnedReadHalf>>, found: mpsc::Sender<Result<Arrival>>) {
+    let (mut buffer, mut in_body, mut in_error) = (Vec::new(), false, false);
     loop {
         buffer.clear();
-        let text = match input.read_event_into_async(&mut buffer).await {
-            Ok(Event::Start(tag)) => {
-                in_body = tag.name().as_ref() == b"body";
-                continue;
+        let was_in_body = std::mem::take(&mut in_body);
+        let arrival = match input.read_event_into_async(&mut buffer).await {
+            Ok(Event::Start(tag) | Event::Empty(tag)) => {
+                // A message that is returned to its sender still has its content.
+                if tag.name().as_ref() == b"message" {
+                    in_error = attribute(&tag, "type").as_deref() == Some("error");
+                }
+                in_body = !in_error && tag.name().as_ref() == b"body";
+                arrival(&tag, in_error).map(Ok)
             }
-            Ok(Event::Text(text)) if in_body => Ok(Bytes::copy_from_slice(&text)),
-            Ok(Event::Eof) => Err(anyhow!("the server ended the stream")),
-            Err(error) => Err(error.into()),
-            Ok(_) => {
-                in_body = false;
-                continue;
+            Ok(Event::Text(text)) if was_in_body => Some(Ok(Arrival::Text(Bytes::copy_from_slice(&text)))),
+            Ok(Event::End(tag)) if tag.name().as_ref() == b"stream:stream" => {
+                Some(Err(anyhow!("the server ended the stream")))
             }
+            Ok(Event::Eof) => Some(Err(anyhow!("the server closed the connection"))),
+            Err(error) => Some(Err(error.into())),
+            Ok(_) => None,
         };
-        let is_over = text.is_err();
-        if found.send(text).await.is_err() || is_over {
+        let Some(arrival) = arrival else { continue };
+        let is_over = arrival.is_err();
+        if found.send(arrival).await.is_err() || is_over {
             return;
         }
     }
+}
+
+fn arrival(tag: &BytesStart<'_>, in_error: bool) -> Option<Arrival> {
+    let id = || attribute(tag, "id")?.parse::<u64>().ok();
+    match tag.name().as_ref() {
+        b"presence" => Some(Arrival::Presence),
+        b"iq" => Some(Arrival::Answer),
+        _ if in_error => None,
+        b"composing" => Some(Arrival::Composing),
+        b"received" => id().map(Arrival::Received),
+        b"displayed" => id().map(Arrival::Displayed),
+        _ => None,
+    }
+}
+
+fn attribute(tag: &BytesStart<'_>, name: &str) -> Option<String> {
+    String::from_utf8(tag.try_get_attribute(name).ok()??.value.into_owned()).ok()
 }
 
 impl Transport for XmppPair {
@@ -193,11 +277,10 @@ impl Transport for XmppPair {
     }
 
     async fn next(&mut self) -> Result<Vec<Bytes>> {
-        let mut came = vec![self.receiver.texts.recv().await.context("the reader has ended")??];
-        while let Ok(text) = self.receiver.texts.try_recv() {
-            came.push(text?);
-        }
-        Ok(came)
+        let arrivals = self.receiver.next().await?.into_iter();
+        Ok(arrivals
+            .filter_map(|arrival| if let Arrival::Text(text) = arrival { Some(text) } else { None })
+            .collect())
     }
 
     /// An XMPP server treats a message as delivered when it has written it.

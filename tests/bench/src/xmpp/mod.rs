@@ -13,17 +13,19 @@ use std::process::Stdio;
 use std::time::Duration;
 
 use anyhow::{Context as _, Result, bail};
-use posthouse_tests::{ProcessGuard, terminate};
+use posthouse_tests::{ProcessGuard, signal};
 use tempfile::TempDir;
 use tokio::net::TcpStream;
 use tokio::process::{Child, Command};
-use tokio::time::{Instant, sleep};
+use tokio::time::{Instant, sleep, timeout};
 
 use crate::machine::{self, find};
 use crate::relay::{ReservedPort, Setup};
 
 /// Maximum time for the start of a server.
 const PATIENCE: Duration = Duration::from_secs(60);
+/// Time for a graceful stop. Then the server is killed.
+const GRACE: Duration = Duration::from_secs(20);
 /// Subfolder of the store.
 const STORE: &str = "store";
 /// Interval between two attempts to connect.
@@ -120,10 +122,10 @@ impl XmppServer {
 }
 
 impl RunningServer {
-    /// Stops the server gracefully, and starts it again with the same store.
+    /// Stops the server, and starts it again with the same store.
     pub(crate) async fn restart(self, setup: &Setup) -> Result<Self> {
         let Self { peer, guard, mut child, folder, .. } = self;
-        terminate(&mut child).await.with_context(|| format!("ending {}", peer.name()))?;
+        stop(&mut child, GRACE).await.with_context(|| format!("ending {}", peer.name()))?;
         drop(guard);
         peer.serve(folder, setup).await
     }
@@ -137,6 +139,15 @@ impl RunningServer {
     pub(crate) fn resident_kib(&self) -> Result<u64> {
         machine::resident_kib(self.pid)
     }
+}
+
+/// Asks a process to end, and kills it if it has not done so in time.
+async fn stop(child: &mut Child, grace: Duration) -> Result<()> {
+    signal("TERM", child.id().context("it has ended by itself")?)?;
+    if timeout(grace, child.wait()).await.is_err() {
+        child.kill().await?;
+    }
+    Ok(())
 }
 
 /// Returns the folder into which Debian has installed ejabberd. It depends on the processor
@@ -216,4 +227,22 @@ VirtualHost "localhost"
     fs::write(&config, text)?;
     command.args(["-F", "--config"]).arg(config);
     Ok(())
+}
+
+#[cfg(test)]
+mod tests {
+    use tokio::io::AsyncReadExt as _;
+
+    use super::*;
+
+    #[tokio::test]
+    async fn a_server_that_ignores_sigterm_is_killed() -> Result<()> {
+        let mut command = Command::new("sh");
+        command.args(["-c", "trap '' TERM; echo; exec sleep 1000"]).stdout(Stdio::piped()).kill_on_drop(true);
+        let mut child = command.spawn()?;
+        child.stdout.as_mut().context("it has a pipe")?.read_u8().await?;
+        stop(&mut child, Duration::from_millis(10)).await?;
+        assert!(child.try_wait()?.is_some());
+        Ok(())
+    }
 }

@@ -24,12 +24,12 @@ const RATE: u32 = 1_000;
 const AT_ONCE: usize = 32;
 
 /// One build of the relay with its people.
-struct Subject {
+pub(super) struct Subject {
     // Before the relays, so that no device sees them end.
     population: Population,
     network: Network,
     counts_statements: bool,
-    rounds: Rounds,
+    pub(super) rounds: Rounds,
 }
 
 pub(super) async fn run(args: &Args, setup: &Setup) -> Result<Row> {
@@ -68,7 +68,7 @@ pub(super) async fn run(args: &Args, setup: &Setup) -> Result<Row> {
     [row.delivered_per_s, row.p50_ms, row.p95_ms, row.p99_ms] = columns;
     row.relay_cpu_s_per_1000 =
         row.settings["cpu_us_per_message"].as_f64().and_then(|us| rounded(us / 1000.0, 5));
-    // A turn fails unless every message has arrived once and in order.
+    // A round fails unless every message has arrived once and in order.
     Ok(row.with_tally(&Tally::default()))
 }
 
@@ -83,7 +83,8 @@ pub(super) fn pairs(args: &Args) -> usize {
 }
 
 impl Subject {
-    async fn prepare(args: &Args, setup: &Setup) -> Result<Self> {
+    /// Starts the relays, and registers the people.
+    pub(super) async fn prepare(args: &Args, setup: &Setup) -> Result<Self> {
         let network =
             Network::start_some(args.relays.unwrap_or(1), setup, args.population + OTHER_SOCKETS).await?;
         let mut counts_statements = false;
@@ -98,7 +99,8 @@ impl Subject {
         Ok(Self { population, network, counts_statements, rounds: Rounds::default() })
     }
 
-    async fn measure(&mut self, args: &Args, setup: &Setup) -> Result<()> {
+    /// Runs one round.
+    pub(super) async fn measure(&mut self, args: &Args, setup: &Setup) -> Result<()> {
         let counter = setup.cluster.as_ref().filter(|_| self.counts_statements);
         if let Some(cluster) = counter {
             cluster.reset_statements().await?;
@@ -116,7 +118,7 @@ impl Subject {
         };
         let turn = self.population.turn(rate(args), Duration::from_secs(args.seconds), usage).await?;
         note(&mut self.rounds, turn);
-        Ok(())
+        self.population.check()
     }
 }
 
