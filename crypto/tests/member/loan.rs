@@ -6,14 +6,14 @@ use posthouse_spec::Domain;
 use crate::support::{Pair, SUITES};
 
 fn relay(domain: &str) -> Domain {
-    domain.parse().unwrap()
+    domain.parse().expect("a domain")
 }
 
 /// Moves the room to its next epoch.
 fn renew(pair: &mut Pair) {
-    let renewal = pair.alice_room.renew(&mut pair.alice.keys).unwrap();
-    pair.alice_room.merge_own(&mut pair.alice.keys).unwrap();
-    pair.bob_room.apply(&mut pair.bob.keys, &renewal.commit).unwrap();
+    let renewal = pair.alice_room.renew(&mut pair.alice.keys).expect("a commit");
+    pair.alice_room.merge_own(&mut pair.alice.keys).expect("it waits");
+    pair.bob_room.apply(&mut pair.bob.keys, &renewal.commit).expect("Bob follows");
 }
 
 #[test]
