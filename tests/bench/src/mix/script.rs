@@ -126,7 +126,7 @@ mod tests {
                     is_online[*person] = true;
                     fetched += std::mem::take(&mut waiting[*person]);
                 }
-                Action::Type => {}
+                Action::Type | Action::PrepareCommit => {}
                 _ => assert!(is_online[*person], "{action:?} without a connection"),
             }
             is_online[*person] &= *action != Action::Leave;
