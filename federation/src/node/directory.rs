@@ -153,13 +153,17 @@ impl Directory {
     ) -> Result<Verified<Manifest>, Violation> {
         // The signature is checked first. Otherwise anyone could cause look-ups of arbitrary
         // domains.
-        follow(domain, None, shown).map_err(manifest_violation)?;
+        let verified = follow(domain, None, shown).map_err(manifest_violation)?;
         if *domain == self.local.domain {
             let local = self.local.manifest();
             return follow(domain, Some(local.signed()), shown).map_err(manifest_violation);
         }
         let known =
             self.host.pinned(domain).await.map_err(|error| AdoptError::Host(error).into_violation())?;
+        // The usual case needs no further signature check, and does not wait for other relays' manifests to be pinned.
+        if known.as_ref() == Some(shown) {
+            return Ok(verified);
+        }
         let first = known.is_none();
         if !first {
             match self.adopt_directly(domain, shown).await {

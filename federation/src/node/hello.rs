@@ -162,16 +162,10 @@ impl Handshake {
                 Err(Violation::new(PeerRule::OutOfTurn, "the stream was opened, but no hello was sent"))
             }
         };
-        let checked = match &received {
-            Ok(hello) => self.check(hello, peer, connection).await.map_err(|violation| (violation, before)),
+        let counted = match &received {
+            Ok(hello) => self.count_and_check(hello, peer, connection, before).await,
             Err(violation) => Err((violation.clone(), before)),
         };
-        // A relay that passed the check is responsible for the number of its hellos, even if
-        // another hello failed on this connection before.
-        let counted = checked.and_then(|manifest| match self.check_rate(&manifest.domain) {
-            Ok(()) => Ok(manifest),
-            Err(violation) => Err((violation, Some(manifest.domain.clone()))),
-        });
         let manifest = match counted {
             Ok(manifest) => manifest,
             Err((violation, offender)) => {
@@ -210,6 +204,30 @@ impl Handshake {
             tracing::debug!(%domain, "the peer disconnected before its hello was answered");
         }
         Ok(())
+    }
+
+    /// Counts a hello for its relay, and verifies it. `known` is the relay of an earlier hello on this
+    /// connection. An error also names the relay that is responsible, if that is certain.
+    async fn count_and_check(
+        &self,
+        hello: &Hello,
+        peer: PeerId,
+        connection: ConnectionId,
+        known: Option<Domain>,
+    ) -> Result<Verified<Manifest>, (Violation, Option<Domain>)> {
+        let count =
+            |domain: &Domain| self.check_rate(domain).map_err(|violation| (violation, Some(domain.clone())));
+        // A known relay is counted first, so that its excess hellos cost neither a signature check nor the store.
+        if let Some(domain) = &known {
+            count(domain)?;
+        }
+        let manifest =
+            self.check(hello, peer, connection).await.map_err(|violation| (violation, known.clone()))?;
+        // Anybody can claim a domain, so a first hello counts only once it has passed the check.
+        if known.is_none() {
+            count(&manifest.domain)?;
+        }
+        Ok(manifest)
     }
 
     async fn register_session(

@@ -207,6 +207,8 @@ async fn hellos_without_end_are_refused() {
         }
     };
     assert_eq!((heard, refused), (30, PeerRule::TooFast));
+    // An excess hello is refused before anything in it is checked.
+    assert_eq!(hello_rule(&evil, Millis(0)).await.map_err(|(rule, _)| rule), Err(PeerRule::TooFast));
     a.stop().await;
 }
 
