@@ -1,5 +1,6 @@
 //! All people of a server, and the turns in which it is measured.
 
+use std::cell::Cell;
 use std::time::Duration;
 
 use anyhow::{Context as _, Result, bail, ensure};
@@ -14,8 +15,8 @@ use crate::stats::{DeliveryError, Tally};
 
 /// Time before the measurement. It covers the life of a message, from the typing to the second receipt.
 const WARM_UP: Duration = Duration::from_secs(4);
-/// Time for which the load goes on after the measurement, while the server's usage is read.
-const COOL_DOWN: Duration = Duration::from_millis(500);
+/// Time by which a script is longer than planned. The load must last until the measurement ends, which is late on a busy machine.
+const RESERVE: Duration = Duration::from_secs(5);
 /// Time without any progress after which what is still missing counts as lost.
 const PATIENCE: Duration = Duration::from_secs(60);
 /// Number of actions at the same time before and after the timed part of a script.
@@ -91,11 +92,14 @@ impl Population {
         time: Duration,
         usage: impl AsyncFn() -> Result<Usage>,
     ) -> Result<Turn> {
-        let script = Script::new(self.orders.len(), rate, WARM_UP + time + COOL_DOWN, &mut rand::rng());
+        let script = Script::new(self.orders.len(), rate, WARM_UP + time + RESERVE, &mut rand::rng());
         self.perform(script.opening).await?;
-        let start = Instant::now();
+        let (start, is_measured) = (Instant::now(), Cell::new(false));
         let play = async {
             for (at, step) in script.timed {
+                if is_measured.get() {
+                    break;
+                }
                 if start + at > Instant::now() {
                     sleep_until(start + at).await;
                 }
@@ -104,7 +108,13 @@ impl Population {
         };
         let measure = async {
             let first = self.read_at(start + WARM_UP, &usage).await?;
+            // A server that stalls for a whole short measurement would leave nothing to divide by.
+            let has_moved = |board: &Board| {
+                board.tally.delivered > first.delivered && board.receipts_arrived > first.receipts_arrived
+            };
+            drop(timeout(PATIENCE, self.board.subscribe().wait_for(has_moved)).await);
             let last = self.read_at(first.at + time, &usage).await?;
+            is_measured.set(true);
             anyhow::Ok(last.since(&first))
         };
         let ((), turn) = tokio::join!(play, measure);

@@ -37,7 +37,8 @@ async fn people_at_two_relays_get_every_message_and_receipt_in_each_round() {
     let (args, setup) = (small(&["--relays", "2", "--rounds", "2"]), Setup { tls: true, ..setup() });
     let row = Box::pin(run(&args, &setup)).await.expect("figures");
     assert!(row.delivered_per_s > Some(0.0) && !row.is_broken(), "{row:?}");
-    for figure in ["relay_cpu_us_per_message", "database_cpu_us_per_message", "receipts_sent_per_message"] {
+    for figure in ["relay_cpu_us_per_message", "database_cpu_us_per_message", "receipts_arrived_per_message"]
+    {
         assert!(row.settings[figure].as_f64() > Some(0.0), "{figure}: {row:?}");
     }
     assert!(row.settings["statements_per_message"].is_null());
