@@ -163,7 +163,7 @@ impl Handshake {
             }
         };
         let counted = match &received {
-            Ok(hello) => self.count_and_check(hello, peer, connection, before).await,
+            Ok(hello) => Box::pin(self.count_and_check(hello, peer, connection, before)).await,
             Err(violation) => Err((violation.clone(), before)),
         };
         let manifest = match counted {
