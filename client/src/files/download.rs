@@ -14,7 +14,7 @@ use posthouse_spec::limits::{BLOB_CHUNK, MAX_BLOB_CHUNK};
 use posthouse_spec::{BlobName, Domain};
 use zeroize::Zeroizing;
 
-use super::at_once::{AtOnce, DOWNLOADS};
+use super::at_once::AtOnce;
 use super::save::Saving;
 use crate::clock;
 use crate::context::Context;
@@ -60,7 +60,7 @@ impl Download<'_> {
         let saving = here.is_empty().then_some(saving);
         // Separately, because the chunks that are here say nothing about the speed of the line.
         for some in [here, missing] {
-            let mut transfers = AtOnce::up_to(DOWNLOADS);
+            let mut transfers = AtOnce::downloads(&done);
             for (number, chunk) in some {
                 transfers.start(Box::pin(self.store_chunk(number, chunk, shape, &done, saving))).await?;
             }

@@ -22,7 +22,7 @@ use crate::context::transfers::Transfers;
 use crate::error::file::FileFault;
 use crate::error::{ClientError, VaultError};
 use crate::files::announcement::announce;
-use crate::files::at_once::{AtOnce, UPLOADS};
+use crate::files::at_once::AtOnce;
 use crate::files::download;
 use crate::files::download::blocking;
 use crate::files::kept::delete_draft_files;
@@ -265,7 +265,7 @@ async fn send_chunks(
     missing: &[u32],
     progress: &Progress,
 ) -> Result<(), ClientError> {
-    let mut transfers = AtOnce::up_to(UPLOADS);
+    let mut transfers = AtOnce::uploads();
     for chunk in missing.iter().filter_map(|at| blob.chunks.get(*at as usize)) {
         if !uploads::is_waiting(context.vault.read().await?.db()?, upload)? {
             return Err(lost());
