@@ -6,10 +6,11 @@ use std::time::{Duration, SystemTime};
 use futures::TryStreamExt as _;
 use futures::future::BoxFuture;
 use posthouse_relay_store::{DeletedBlob, StoreError};
-use posthouse_spec::BlobName;
+use posthouse_spec::{AccountId, BlobName};
 
 use super::place::Tenure;
-use super::service::{Blobs, Inner, UNFINISHED_MS, unavailable};
+use super::reserve;
+use super::service::{Blobs, Inner, LIST, UNFINISHED_MS, unavailable};
 use super::space::Admission;
 use super::storage::{ChunkKey, StorageError};
 use crate::accounts::service::store_failed;
@@ -51,6 +52,23 @@ impl Blobs {
         Ok(free.map_or(left, |free| {
             left.min(free.saturating_add(totals.cached).saturating_sub(inner.settings.min_free))
         }))
+    }
+
+    /// Returns the bytes that an account may hold if the admitted files reach into the reserve. A quota that the operator has given
+    /// to this account applies in the reserve, too.
+    pub(super) async fn share_of_reserve(&self, account: &AccountId) -> ApiResult<Option<u64>> {
+        let Inner { store, storage, settings, admissions, reservations, small_uploads, .. } = &*self.inner;
+        let unstored = admissions.bytes().saturating_add(small_uploads.bytes());
+        let totals = store.blob_totals().await.map_err(store_failed(LIST))?;
+        let used = totals.kept.saturating_add(unstored);
+        // The disk may be smaller than the configured total.
+        let disk = storage.free_bytes().await.map_err(|error| unavailable(&error))?.unwrap_or(u64::MAX);
+        let taken = settings.min_free.saturating_add(reservations.total());
+        let on_disk = disk.saturating_add(totals.cached).saturating_sub(taken);
+        let free = settings.total.saturating_sub(used).min(on_disk);
+        let Some(share) = reserve::share(used, free, settings.reserve_percent) else { return Ok(None) };
+        let own = store.media_quota(account).await.map_err(store_failed(LIST))?;
+        Ok(own.is_none().then_some(share))
     }
 
     /// Deletes blobs whose time is over, and cached chunks that were not read for long.

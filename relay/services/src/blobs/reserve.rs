@@ -4,12 +4,9 @@
 //! into the reserve, its account may hold only a fraction of what is still free. The fuller the storage, the more accounts it takes to
 //! fill the rest.
 
-use posthouse_spec::AccountId;
 use posthouse_spec::client::Refusal;
 
-use super::service::{Blobs, Inner, LIST, unavailable};
-use crate::accounts::service::store_failed;
-use crate::error::{ApiError, ApiResult};
+use crate::error::ApiError;
 
 /// The part of the free space that one account may hold within the reserve: one in this number.
 const SHARE_ONE_IN: u64 = 16;
@@ -17,25 +14,6 @@ const SHARE_ONE_IN: u64 = 16;
 const MIN_SHARE: u64 = 32 * MIB;
 /// A mebibyte, bytes.
 const MIB: u64 = 1024 * 1024;
-
-impl Blobs {
-    /// Returns the bytes that an account may hold if the admitted files reach into the reserve. A quota that the operator has given
-    /// to this account applies in the reserve, too.
-    pub(super) async fn share_of_reserve(&self, account: &AccountId) -> ApiResult<Option<u64>> {
-        let Inner { store, storage, settings, admissions, reservations, small_uploads, .. } = &*self.inner;
-        let unstored = admissions.bytes().saturating_add(small_uploads.bytes());
-        let totals = store.blob_totals().await.map_err(store_failed(LIST))?;
-        let used = totals.kept.saturating_add(unstored);
-        // The disk may be smaller than the configured total.
-        let disk = storage.free_bytes().await.map_err(|error| unavailable(&error))?.unwrap_or(u64::MAX);
-        let taken = settings.min_free.saturating_add(reservations.total());
-        let on_disk = disk.saturating_add(totals.cached).saturating_sub(taken);
-        let free = settings.total.saturating_sub(used).min(on_disk);
-        let Some(share) = share(used, free, settings.reserve_percent) else { return Ok(None) };
-        let own = store.media_quota(account).await.map_err(store_failed(LIST))?;
-        Ok(own.is_none().then_some(share))
-    }
-}
 
 /// Returns the refusal for an account that has `used` bytes, and would exceed its `share`.
 pub(super) fn refusal(used: u64, share: u64) -> ApiError {
@@ -54,7 +32,7 @@ pub(super) fn refusal(used: u64, share: u64) -> ApiError {
 }
 
 /// Returns the bytes that one account may hold, or `None` if the reserve is untouched.
-fn share(used: u64, free: u64, reserve_percent: u8) -> Option<u64> {
+pub(super) fn share(used: u64, free: u64, reserve_percent: u8) -> Option<u64> {
     let reserve = used.saturating_add(free) / 100 * u64::from(reserve_percent);
     (free < reserve).then(|| (free / SHARE_ONE_IN).max(MIN_SHARE))
 }
