@@ -15,6 +15,7 @@ use crate::blobs::Blobs;
 use crate::budget::shares::Shares;
 use crate::budget::{MemoryBudget, Turns};
 use crate::calls::Calls;
+use crate::cluster::routes::Routes;
 use crate::hub::RoomService;
 use crate::network::Network;
 use crate::registration::Registrar;
@@ -54,6 +55,8 @@ pub struct App {
     pub sockets: Arc<SessionContext>,
     /// The store.
     pub store: Store,
+    /// The ways to the shards, if the store has any. They have the mailboxes, connections and wake-ups then.
+    pub shards: Option<Routes>,
     /// The connection to other relays.
     pub network: Network,
     /// Limits for requests.
@@ -64,6 +67,17 @@ pub struct App {
     pub web: Arc<WebSettings>,
     /// The relay's clock.
     pub clock: Clock,
+}
+
+/// The state of the API that a shard serves. Clones share it.
+#[derive(Clone)]
+pub struct ShardApp {
+    /// Wake-ups for the shard's devices.
+    pub wakes: Wakes,
+    /// Their connections, and the shard's store.
+    pub sockets: Arc<SessionContext>,
+    /// Limits for requests.
+    pub reception: RequestIntake,
 }
 
 /// Limits for requests, and who they are counted for.
@@ -112,16 +126,19 @@ pub struct MetricsAccess {
 }
 
 macro_rules! handles {
-    ($($field:ident: $handle:ty),+ $(,)?) => {$(
-        impl FromRef<App> for $handle {
-            fn from_ref(app: &App) -> Self {
+    ($app:ty; $($field:ident: $handle:ty),+ $(,)?) => {$(
+        impl FromRef<$app> for $handle {
+            fn from_ref(app: &$app) -> Self {
                 app.$field.clone()
             }
         }
     )+};
 }
 
+handles! { ShardApp; wakes: Wakes, sockets: Arc<SessionContext>, reception: RequestIntake }
+
 handles! {
+    App;
     accounts: Accounts,
     registrar: Registrar,
     rooms: RoomService,

@@ -10,7 +10,8 @@
 //!
 //! [`wake`] tells devices that are not connected that something waits, directly or through a [`gateway`], which
 //! runs as a process of its own. [`acme`] gets the relay's certificate. With a store in PostgreSQL, only the owner runs
-//! the services, and [`cluster`] carries requests and sockets to it.
+//! the services, and [`cluster`] carries requests and sockets to it. If the store has [`shards`], each of those runs the
+//! sessions and wake-ups of its accounts.
 #![cfg(target_os = "linux")]
 
 pub mod accounts;
@@ -32,5 +33,6 @@ pub mod network;
 pub mod printable;
 pub mod registration;
 pub mod sessions;
+pub mod shards;
 pub mod wake;
 pub mod web_apps;

@@ -3,7 +3,9 @@
 //!
 //! A process has `ports`, and `services`, which answer at them. On SQLite the services run as long as the process. On
 //! PostgreSQL the process is a `node`: it runs them only while it is the owner, and its ports lead to whichever node is.
+//! If the store has shards, a node also runs the `mailboxes` of each `shard` that it holds, and `balance` says which ones it should.
 
+mod balance;
 mod certificates;
 mod connection_limit;
 mod error;
@@ -11,11 +13,13 @@ mod listen;
 mod load;
 mod log_filter;
 pub mod logging;
+mod mailboxes;
 mod node;
 mod ports;
 mod process;
 mod reload;
 mod services;
+mod shard;
 mod tasks;
 mod turn;
 
@@ -142,8 +146,8 @@ impl Server {
 async fn start_single(process: &Process, services: &mut Services, tls: PortTls) -> Result<Ready, StartError> {
     let ports = Ports::bind(process, tls)?;
     let storage = ChunkStorage::open(&process.settings.media.storage).await?;
-    let started = Box::pin(services.start(ports.ready(process), storage)).await?;
-    let (sessions, store) = (services.sessions.clone(), services.store.clone());
+    let started = Box::pin(services.start(ports.ready(process), storage, None)).await?;
+    let (sessions, store) = (services.mailboxes.sessions.clone(), services.store.clone());
     tasks::measure_load(&process.tasks, &process.stop, move || (sessions.used(), store.queue_used()));
     ports.serve(process, started.routers)?;
     Ok(started.ready)

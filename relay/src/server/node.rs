@@ -1,35 +1,40 @@
 //! A node of a relay whose store is in PostgreSQL. It follows the owner, and takes over when the lease is free. Only the
 //! database decides that; nodes never judge each other.
 
+use std::convert::Infallible;
 use std::sync::Arc;
 use std::time::Duration;
 
 use futures::FutureExt as _;
+use parking_lot::Mutex;
 use posthouse_relay_config::storage::StorageConfig;
 use posthouse_relay_operator::ready::Ready;
 use posthouse_relay_operator::{control, key_files};
 use posthouse_relay_services::blobs::storage::ChunkStorage;
 use posthouse_relay_services::cluster::owner::{Owner, OwnerRoutes, Port, Route};
+use posthouse_relay_services::cluster::routes::Routes;
 use posthouse_relay_services::cluster::socket::Sockets;
 use posthouse_relay_services::cluster::tls::NodeTls;
 use posthouse_relay_services::cluster::{downloads, forward, link, unread};
 use posthouse_relay_services::http;
 use posthouse_relay_services::metrics::{OWNER, TAKEOVERS, forget_owner_gauges};
-use posthouse_relay_store::{Candidate, Lease, LeaseHolder, Postgres, Store, StoreError};
+use posthouse_relay_store::{Candidate, Lease, LeaseHolder, Part, Postgres, Store, StoreError};
 use tokio::sync::{oneshot, watch};
 use tokio::time::{Instant, sleep, timeout};
 use tokio_util::task::TaskTracker;
 
+use super::balance::Balance;
 use super::error::StartError;
 use super::ports::{Ports, Routers};
 use super::process::Process;
 use super::services::{Services, Started};
+use super::shard::ShardNode;
 use super::{listen, tasks};
 
 /// Interval between two looks at the lease.
-const POLL: Duration = Duration::from_millis(100);
+pub(super) const POLL: Duration = Duration::from_millis(100);
 /// Pause after an error of the database.
-const RETRY: Duration = Duration::from_millis(500);
+pub(super) const RETRY: Duration = Duration::from_millis(500);
 /// Pause after this node was the owner or failed to become it, so that another one comes first.
 const YIELD: Duration = Duration::from_secs(1);
 /// Interval at which a node records that it runs, and looks for new keys.
@@ -47,7 +52,8 @@ struct ClusterNode {
     database: Postgres,
     name: String,
     tls: NodeTls,
-    owner: Owner,
+    routes: Routes,
+    balance: Arc<Mutex<Balance>>,
     storage: ChunkStorage,
     ready: watch::Sender<Ready>,
     /// The store, while this node is the owner.
@@ -67,22 +73,24 @@ pub(super) async fn start(
         tracing::warn!("{}; {}", finding.what, finding.fix);
     }
     let tls = NodeTls::new(database.secret(), settings.domain.as_str()).map_err(StartError::NodeTls)?;
-    let owner = Owner::default();
-    let name = listen_for_nodes(process, &tls, &owner)?;
+    let shards = database.shards().await?;
+    let routes = Routes::new(u8::try_from(shards.len()).unwrap_or(u8::MAX));
+    let name = listen_for_nodes(process, &tls, &routes)?;
     // What is wrong from the start ends the program. Later the node waits until it is mended.
     let not_before = first_takeover(Candidate::connect(database, &settings.domain, &name).await?).await?;
     let node = Arc::new(ClusterNode {
         process: Arc::clone(process),
         database: database.clone(),
+        balance: Arc::new(Mutex::new(Balance::new(name.clone()))),
         name,
         tls,
-        owner,
+        routes,
         storage: ChunkStorage::open(&settings.media.storage).await?,
         ready: watch::Sender::new(ports.ready(process)),
         store: watch::Sender::new(None),
     });
     let sockets =
-        Sockets::new(node.owner.clone(), settings.http.max_connections, stop.clone(), tasks.clone());
+        Sockets::new(node.routes.clone(), settings.http.max_connections, stop.clone(), tasks.clone());
     ports.serve(process, node.routers(&sockets))?;
     let store = node.store.subscribe();
     tasks::measure_load(tasks, stop, move || {
@@ -91,9 +99,11 @@ pub(super) async fn start(
     let (failure, failed) = oneshot::channel();
     tasks.spawn(Arc::clone(&node).report().boxed());
     tasks.spawn(Arc::clone(&node).run(not_before, failure).boxed());
+    node.shards().start(shards);
+    let deadline = Instant::now() + START_TIMEOUT;
     tokio::select! {
         Ok(error) = failed => Err(error),
-        _ = node.owner.route(Instant::now() + START_TIMEOUT) => Ok(node.ready.borrow().clone()),
+        _ = node.routes.owner().route(deadline) => Ok(node.ready.borrow().clone()),
     }
 }
 
@@ -111,7 +121,7 @@ async fn first_takeover(mut candidate: Candidate) -> Result<Instant, StoreError>
 }
 
 /// Opens the port for other nodes, if there is one. Returns the name of this node.
-fn listen_for_nodes(process: &Process, tls: &NodeTls, owner: &Owner) -> Result<String, StartError> {
+fn listen_for_nodes(process: &Process, tls: &NodeTls, routes: &Routes) -> Result<String, StartError> {
     let Some(cluster) = &process.settings.cluster else { return Ok(ALONE.to_owned()) };
     let (what, key) = ("other nodes", "cluster.listen");
     let failed = |error| listen::listen_error(what, key, cluster.listen, error);
@@ -119,7 +129,7 @@ fn listen_for_nodes(process: &Process, tls: &NodeTls, owner: &Owner) -> Result<S
         tokio::net::TcpListener::from_std(listen::tcp(what, key, cluster.listen)?).map_err(failed)?;
     let address = listener.local_addr().map_err(failed)?;
     tracing::info!(%address, "listening for other nodes");
-    let (serving, stop) = (link::serve(listener, tls.clone(), owner.clone()), process.stop.clone());
+    let (serving, stop) = (link::serve(listener, tls.clone(), routes.clone()), process.stop.clone());
     process.tasks.spawn(
         async move {
             let mut serving = std::pin::pin!(serving);
@@ -132,15 +142,48 @@ fn listen_for_nodes(process: &Process, tls: &NodeTls, owner: &Owner) -> Result<S
     Ok(cluster.announce.clone().unwrap_or_else(|| address.to_string()))
 }
 
+/// Keeps a link to whichever other node holds a part of the store. `own` is the name of this node.
+pub(super) async fn keep_links(
+    tls: &NodeTls,
+    own: &str,
+    part: Part,
+    route: &Owner,
+    mut holder: watch::Receiver<Option<LeaseHolder>>,
+) -> Infallible {
+    loop {
+        let address = holder.borrow_and_update().as_ref().map(|holder| holder.node.clone());
+        // The lease may be that of an earlier process of this node, or of a command.
+        let address = address.filter(|address| address != own && address.contains(':'));
+        tokio::select! {
+            _ = holder.changed() => {}
+            _ = link::keep(tls, address.as_deref().unwrap_or_default(), part, route), if address.is_some() => {}
+        }
+    }
+}
+
 impl ClusterNode {
+    fn shards(&self) -> ShardNode {
+        ShardNode {
+            process: Arc::clone(&self.process),
+            name: self.name.clone(),
+            tls: self.tls.clone(),
+            routes: self.routes.clone(),
+            balance: Arc::clone(&self.balance),
+            next_move: Mutex::new(Instant::now()),
+        }
+    }
+
     fn routers(&self, sockets: &Arc<Sockets>) -> Routers {
-        let forward = |port| forward::router(&self.owner, port);
+        let forward = |port| forward::router(self.routes.owner(), port);
         let mut clients = forward(Port::Clients)
             .merge(sockets.router())
             .merge(http::router_of_process(self.process.metrics.clone()));
+        if self.routes.shards() > 0 {
+            clients = clients.merge(forward::to_shards(&self.routes));
+        }
         // With redirects the bytes pass no node at all.
         if matches!(&self.process.settings.media.storage, StorageConfig::S3(bucket) if !bucket.redirect) {
-            clients = clients.merge(downloads::router(&self.owner, self.storage.clone()));
+            clients = clients.merge(downloads::router(self.routes.owner(), self.storage.clone()));
         }
         Routers {
             clients: unread::limited(clients, Arc::clone(&self.process.metrics.proxies)),
@@ -170,18 +213,7 @@ impl ClusterNode {
 
     /// Keeps a link to whichever node has the lease, until this one has it.
     async fn follow(&self, mut not_before: Instant) -> Lease {
-        let (holder, mut seen) = watch::channel(None::<LeaseHolder>);
-        let links = async {
-            loop {
-                let address = seen.borrow_and_update().as_ref().map(|holder| holder.node.clone());
-                // The lease may be that of an earlier process of this node, or of a command.
-                let address = address.filter(|address| *address != self.name && address.contains(':'));
-                tokio::select! {
-                    _ = seen.changed() => {}
-                    _ = link::keep(&self.tls, address.as_deref().unwrap_or_default(), &self.owner), if address.is_some() => {}
-                }
-            }
-        };
+        let (holder, seen) = watch::channel(None);
         let lease = async {
             let mut last = String::new();
             loop {
@@ -200,7 +232,7 @@ impl ClusterNode {
         };
         tokio::select! {
             lease = lease => lease,
-            never = links => never,
+            never = keep_links(&self.tls, &self.name, Part::OWNER, self.routes.owner(), seen) => match never {},
         }
     }
 
@@ -215,6 +247,7 @@ impl ClusterNode {
         loop {
             let now = candidate.holder().await?;
             holder.send_if_modified(|before| std::mem::replace(before, now.clone()) != now);
+            self.balance.lock().set_holder(Part::OWNER, now.as_ref().map(|holder| holder.node.as_str()));
             // So every node has the newest keys if the database is restored from a copy.
             if Instant::now() >= files_due {
                 files_due = Instant::now() + REPORT;
@@ -242,8 +275,10 @@ impl ClusterNode {
     /// Runs the services until the store is lost or the process stops.
     async fn own(&self, lease: Lease) -> Result<(), StartError> {
         let (began, ready) = (Instant::now(), self.ready.borrow().clone());
+        self.balance.lock().set_holder(Part::OWNER, Some(&self.name));
+        let shards = (self.routes.shards() > 0).then(|| self.routes.clone());
         let mut services = Services::take_over(&self.process, lease).await?;
-        let result = match Box::pin(services.start(ready, self.storage.clone())).await {
+        let result = match Box::pin(services.start(ready, self.storage.clone(), shards)).await {
             Ok(started) => {
                 tracing::info!(node = self.name, took = ?began.elapsed(), "this node is the owner");
                 self.answer(&services, started).await;
@@ -258,7 +293,7 @@ impl ClusterNode {
 
     async fn answer(&self, services: &Services, Started { ready, routers, for_nodes }: Started) {
         let Routers { clients, admin, control } = routers;
-        let routers = [
+        let routers = vec![
             (Port::Clients, clients),
             (Port::Admin, admin),
             (Port::Control, control),
@@ -269,8 +304,10 @@ impl ClusterNode {
         self.store.send_replace(Some(services.store.clone()));
         metrics::gauge!(OWNER).set(1);
         metrics::counter!(TAKEOVERS).increment(1);
-        let route =
-            self.owner.set(Route::Local(Arc::new(OwnerRoutes { routers, requests: requests.clone() })));
+        let route = self
+            .routes
+            .owner()
+            .set(Route::Local(Arc::new(OwnerRoutes { routers, requests: requests.clone() })));
         self.process.stop.run_until_cancelled(services.join()).await;
         drop(route);
         metrics::gauge!(OWNER).set(0);
@@ -289,6 +326,10 @@ impl ClusterNode {
                 let mut candidate = connected?;
                 while !stop.is_cancelled() {
                     candidate.report(Some(&settings)).await?;
+                    if self.routes.shards() > 0 {
+                        let running = candidate.running_nodes().await?;
+                        self.balance.lock().set_running(running);
+                    }
                     stop.run_until_cancelled(sleep(REPORT)).await;
                 }
                 candidate.report(None).await

@@ -5,6 +5,7 @@ use std::sync::Arc;
 use posthouse_federation::Clock;
 use posthouse_relay_config::Settings;
 use posthouse_relay_operator::api::ConfigSlot;
+use posthouse_relay_rules::quota::Quotas;
 use posthouse_relay_services::app::MetricsAccess;
 use posthouse_relay_services::metrics;
 use posthouse_relay_turn::SharedSwitch;
@@ -49,5 +50,10 @@ impl Process {
             failed: CancellationToken::new(),
             tasks: TaskTracker::new(),
         })
+    }
+
+    /// Returns the limits of the store.
+    pub(super) fn quotas(&self) -> Quotas {
+        Quotas { outbox: self.settings.outbox, ..Quotas::default() }
     }
 }

@@ -1,10 +1,9 @@
 //! What the owner runs: the store, and everything that uses it.
 
-use std::sync::{Arc, OnceLock, Weak};
+use std::sync::Arc;
 use std::time::Duration;
 
 use axum::Router;
-use posthouse_federation::rate_limit::Rate;
 use posthouse_federation::{Host, LaneId, Node};
 use posthouse_relay_config::identity::keys::{KEYS_FILE, Keys, KeysError, OrderingKey};
 use posthouse_relay_config::identity::manifest;
@@ -21,8 +20,8 @@ use posthouse_relay_services::accounts::Accounts;
 use posthouse_relay_services::app::{App, RequestIntake};
 use posthouse_relay_services::blobs::Blobs;
 use posthouse_relay_services::blobs::storage::ChunkStorage;
-use posthouse_relay_services::budget::rate_limit::SharedRateLimiter;
 use posthouse_relay_services::calls::{Calls, TicketIssuer};
+use posthouse_relay_services::cluster::routes::Routes;
 use posthouse_relay_services::federation::canaries::Canaries;
 use posthouse_relay_services::federation::digests::DigestExchange;
 use posthouse_relay_services::federation::host::RelayHost;
@@ -31,24 +30,23 @@ use posthouse_relay_services::http;
 use posthouse_relay_services::hub::RoomService;
 use posthouse_relay_services::network::Network;
 use posthouse_relay_services::registration::{Codes, Registrar, SignIn};
-use posthouse_relay_services::sessions::{Ephemerals, SessionContext, Sessions};
+use posthouse_relay_services::sessions::Ephemerals;
+use posthouse_relay_services::shards::{CatchUp, Exchange, WakeIdentity};
 use posthouse_relay_services::wake::Wakes;
-use posthouse_relay_services::wake::sender::WakeSender;
 use posthouse_relay_services::wake::web_push::VapidKey;
-use posthouse_relay_store::{Lease, Store, StoreCallbacks, StoreError};
+use posthouse_relay_store::{Layout, Lease, Part, Store, StoreCallbacks, StoreError};
 use posthouse_spec::Millis;
 use tokio_util::sync::CancellationToken;
 use tokio_util::task::TaskTracker;
 
 use super::error::StartError;
+use super::mailboxes::Mailboxes;
 use super::ports::Routers;
 use super::process::Process;
 use super::{listen, tasks};
 
 /// The name of the node in a store on SQLite.
 const NODE: &str = "main";
-/// Maximum number of nodes whose connections the owner serves, if each has all that it may.
-const MAX_NODES: u32 = 64;
 /// Maximum time for all tasks to end.
 const SHUTDOWN_TIMEOUT: Duration = Duration::from_secs(15);
 
@@ -56,11 +54,10 @@ const SHUTDOWN_TIMEOUT: Duration = Duration::from_secs(15);
 pub(super) struct Services {
     process: Arc<Process>,
     pub(super) store: Store,
-    pub(super) sessions: Sessions,
+    pub(super) mailboxes: Mailboxes,
+    ephemerals: Ephemerals,
     network: Network,
     rules: PeerRules,
-    /// What the store calls for devices that are not connected.
-    called: Arc<OnceLock<Wakes>>,
     keyring: Option<Keyring>,
     stop: CancellationToken,
     /// Cancelled if the services cannot continue.
@@ -98,25 +95,34 @@ impl Services {
         let network = network
             .with_look_ups_per_minute(settings.rates.claims)
             .with_partners(&settings.directory.partners);
-        let nodes = if settings.cluster.is_some() { MAX_NODES } else { 1 };
-        let sessions =
-            Sessions::new(settings.http.max_connections.saturating_mul(nodes), stop.clone(), tasks.clone())
-                .with_switch(process.switch.clone());
-        let quotas = Quotas { outbox: settings.outbox, ..Quotas::default() };
-        let called = Arc::new(OnceLock::new());
-        let callbacks = store_callbacks(&sessions, &network, Arc::clone(&called));
-        let store = store(callbacks, quotas).await?;
+        let (mailboxes, lanes) = (Mailboxes::new(process, &stop, &tasks), network.clone());
+        let lane = Arc::new(move |lane: posthouse_relay_store::LaneId| {
+            lanes.wake(&LaneId { peer: lane.peer, class: lane.class })
+        });
+        let store = store(StoreCallbacks { lane, ..mailboxes.callbacks() }, process.quotas()).await?;
+        let ephemerals = Ephemerals::new(mailboxes.sessions.clone(), store.clone(), Some(network.clone()));
         let rules = process
             .policy
             .attach(|policy| PeerRules::new(store.clone(), Some(network.clone()), policy))
             .await;
         let (process, failed) = (Arc::clone(process), CancellationToken::new());
-        Ok(Self { process, store, sessions, network, rules, called, keyring: None, stop, failed, tasks })
+        Ok(Self { process, store, mailboxes, ephemerals, network, rules, keyring: None, stop, failed, tasks })
     }
 
     /// Starts the parts in the order of their dependencies: keys, the port for other relays, the manifest, which names
-    /// both, and the rest. `ready` has the addresses of the other ports.
-    pub(super) async fn start(&mut self, ready: Ready, storage: ChunkStorage) -> Result<Started, StartError> {
+    /// both, and the rest. `ready` has the addresses of the other ports, and `shards` the ways to the shards, if there are any.
+    pub(super) async fn start(
+        &mut self,
+        ready: Ready,
+        storage: ChunkStorage,
+        shards: Option<Routes>,
+    ) -> Result<Started, StartError> {
+        if self.store.layout()
+            != (Layout { part: Part::OWNER, shards: shards.as_ref().map_or(0, Routes::shards) })
+        {
+            let why = "the store is split in another way than when this node started, or `store.url` names a shard: correct that, and restart";
+            return Err(StoreError::Unusable(why.into()).into());
+        }
         let Process { settings, clock, .. } = &*self.process;
         if let Some(stored) = self.store.key_files().await? {
             key_files::load(&settings.data, &stored)?;
@@ -185,10 +191,12 @@ impl Services {
         let host = host
             .with_canaries(canaries.clone())
             .with_digests(Arc::clone(&digests))
-            .with_ephemerals(self.ephemerals())
+            .with_ephemerals(self.ephemerals.clone())
             .with_blobs(blobs.clone());
         let host = Arc::new(host);
-        let wakes = self.wakes(&announcement.client_url).await?;
+        let key = self.store.wake_key(VapidKey::generate().map_err(StartError::wake)?).await?.to_vec();
+        let identity = WakeIdentity { key, client_url: announcement.client_url.clone() };
+        let wakes = self.mailboxes.start_wakes(&self.store, &identity).await?;
         let node = listening.start(own.signed().clone(), Arc::clone(&host) as Arc<dyn Host>)?;
         rooms.connect(Arc::new(self.network.clone()));
         self.network.connect(node.federation());
@@ -196,7 +204,7 @@ impl Services {
         let mailbag_keys = mailbags.keys();
         mailbags.spawn(&self.network, bags_host, &self.tasks, &self.stop);
         tasks::exchange_digests(&self.tasks, &self.stop, &digests, settings.peers.gossip_interval());
-        let app = self.app(accounts, rooms, blobs, wakes, self.calls(&ready));
+        let app = App { shards, ..self.app(accounts, rooms, blobs, wakes, self.calls(&ready)) };
         let peers = listen::with_peer_id(&peers, &keys.node.public());
         let client_url = announcement.client_url.clone();
         let ready = Ready { peers, ..ready };
@@ -224,7 +232,7 @@ impl Services {
                 clock: Arc::clone(clock),
                 rules: self.rules.clone(),
                 network: Some(app.network.clone()),
-                sessions: Some(self.sessions.clone()),
+                sessions: Some(self.mailboxes.sessions.clone()),
                 blobs: Some(app.blobs.clone()),
                 client_url: client_url.into(),
                 files_quota: settings.media.limits.quota,
@@ -252,7 +260,25 @@ impl Services {
             },
             control: control::server::router(state),
         };
-        Ok(Started { ready, routers, for_nodes: http::router_for_nodes(app) })
+        let for_shards =
+            app.shards.clone().map(|routes| self.exchange(routes).start().merge(identity.router()));
+        Ok(Started {
+            ready,
+            routers,
+            for_nodes: http::router_for_nodes(app).merge(for_shards.unwrap_or_default()),
+        })
+    }
+
+    fn exchange(&self, routes: Routes) -> Exchange {
+        Exchange {
+            store: self.store.clone(),
+            routes,
+            ephemerals: self.ephemerals.clone(),
+            catch_up: CatchUp::default(),
+            clock: Arc::clone(&self.process.clock),
+            stop: self.stop.clone(),
+            tasks: self.tasks.clone(),
+        }
     }
 
     /// Waits until the services cannot continue.
@@ -309,28 +335,6 @@ impl Services {
         }
     }
 
-    fn ephemerals(&self) -> Ephemerals {
-        Ephemerals::new(self.sessions.clone(), self.store.clone(), self.network.clone())
-    }
-
-    /// Starts the service that wakes devices.
-    async fn wakes(&self, client_url: &str) -> Result<Wakes, StartError> {
-        let new = VapidKey::generate().map_err(StartError::wake)?;
-        let key = VapidKey::read(&self.store.wake_key(new).await?).map_err(StartError::wake)?;
-        let private = self.process.settings.is_for_this_machine();
-        let sender = WakeSender::new(key, client_url.to_owned(), private).map_err(StartError::wake)?;
-        let (store, sessions) = (self.store.clone(), self.sessions.clone());
-        let wakes = Wakes::open(store, sessions, sender, Arc::clone(&self.process.clock)).await?;
-        let (connected, left) = (Arc::downgrade(&self.called), Arc::downgrade(&self.called));
-        self.sessions.watch(
-            move |who| with_wakes(&connected, |wakes| wakes.connected(who)),
-            move |who| with_wakes(&left, |wakes| wakes.left(who)),
-        );
-        let wakes = self.called.get_or_init(|| wakes).clone();
-        self.tasks.spawn(wakes.clone().run(self.stop.clone()));
-        Ok(wakes)
-    }
-
     fn calls(&self, ready: &Ready) -> Calls {
         let Process { settings, switch, clock, .. } = &*self.process;
         let issuer = (!ready.turn.is_empty()).then(|| match &settings.calls.server {
@@ -341,7 +345,6 @@ impl Services {
     }
 
     fn app(&self, accounts: Accounts, rooms: RoomService, blobs: Blobs, wakes: Wakes, calls: Calls) -> App {
-        let Settings { directory, rates, .. } = &self.process.settings;
         App {
             accounts,
             registrar: self.registrar(),
@@ -349,16 +352,8 @@ impl Services {
             blobs,
             wakes,
             calls,
-            sockets: Arc::new(SessionContext {
-                domain: self.process.settings.domain.clone(),
-                store: self.store.clone(),
-                clock: Arc::clone(&self.process.clock),
-                sessions: self.sessions.clone(),
-                ephemerals: self.ephemerals(),
-                colleagues: directory.enabled.then_some(directory.colleagues),
-                message_rate: (rates.messages > 0)
-                    .then(|| SharedRateLimiter::new(Rate::per_minute(rates.messages.into()))),
-            }),
+            sockets: self.mailboxes.context(&self.store, self.ephemerals.clone(), None),
+            shards: None,
             store: self.store.clone(),
             network: self.network.clone(),
             reception: RequestIntake::behind(self.process.settings.http.trusted_proxies.clone()),
@@ -394,13 +389,6 @@ async fn open_folder(
     Ok(store)
 }
 
-/// The service for wake-ups refers to the sessions. They refer to it weakly, so that both are freed after a takeover.
-fn with_wakes(wakes: &Weak<OnceLock<Wakes>>, run: impl FnOnce(&Wakes)) {
-    if let Some(wakes) = wakes.upgrade().as_deref().and_then(OnceLock::get) {
-        run(wakes);
-    }
-}
-
 /// Reads or creates the keys, and converts the file to the newest format.
 fn open_keys(settings: &Settings, now: Millis) -> Result<Keys, KeysError> {
     let is_new = Keys::read(&settings.data)?.is_none();
@@ -411,27 +399,4 @@ fn open_keys(settings: &Settings, now: Millis) -> Result<Keys, KeysError> {
     }
     keys.upgrade_file(&settings.data)?;
     Ok(keys)
-}
-
-/// Returns the notifications that the store sends after a commit with new data.
-fn store_callbacks(sessions: &Sessions, network: &Network, wakes: Arc<OnceLock<Wakes>>) -> StoreCallbacks {
-    let (sessions, slots, ended, network) =
-        (sessions.clone(), sessions.clone(), sessions.clone(), network.clone());
-    let revoked = Arc::clone(&wakes);
-    StoreCallbacks {
-        mailbox: Arc::new(move |who| sessions.wake(&who)),
-        wake: Arc::new(move |event| {
-            if let Some(wakes) = wakes.get() {
-                wakes.notice(event);
-            }
-        }),
-        slots: Arc::new(move |who, slot| slots.send_slot(&who, slot)),
-        lane: Arc::new(move |lane| network.wake(&LaneId { peer: lane.peer, class: lane.class })),
-        revoked: Arc::new(move |who| {
-            ended.revoke(&who);
-            if let Some(wakes) = revoked.get() {
-                wakes.remove(&who);
-            }
-        }),
-    }
 }

@@ -16,6 +16,7 @@ use posthouse_relay_services::metrics::{
     DISK_FREE, DISK_SIZE, EXPIRED, LANE_OLDEST, LAST_BACKUP, gauge_value,
 };
 use posthouse_relay_services::neighbours;
+use posthouse_relay_services::sessions::SessionContext;
 use posthouse_relay_store::{ExpiredCounts, Store, expire_former_copy};
 use posthouse_spec::Millis;
 use tokio::time::{MissedTickBehavior, interval};
@@ -51,34 +52,17 @@ pub(super) fn spawn(tasks: &TaskTracker, stop: &CancellationToken, app: &App, re
             if let Err(error) = share_last_backup(&store).await {
                 tracing::warn!(%error, "cannot store the time of the last backup; retrying in an hour");
             }
-            // Before the sweep, which removes deleted data from the write-ahead log.
             if let Err(error) = store.expire_reports(now).await {
                 tracing::warn!(%error, "cannot delete closed reports; retrying in an hour");
-            }
-            match store.sweep(now, retention_ms).await {
-                Ok(swept) => count_expired(swept),
-                Err(error) => {
-                    tracing::warn!(%error, "expired items could not be deleted; retrying in an hour");
-                }
-            }
-        }
-    }));
-
-    let (sessions, store, clock) = (app.sockets.sessions.clone(), app.store.clone(), Arc::clone(&app.clock));
-    tasks.spawn(every(SWEEP, stop.clone(), move || {
-        let (store, now, devices) = (store.clone(), clock(), sessions.devices());
-        async move {
-            // In parts, so that messages do not wait for this.
-            for part in devices.chunks(ACTIVITY_PART) {
-                if let Err(error) = store.record_activity(now, part.to_vec()).await {
-                    tracing::warn!(%error, "cannot record account activity; retrying in an hour");
-                }
             }
             if let Err(error) = store.sweep_admissions(now).await {
                 tracing::warn!(%error, "cannot delete expired registration data; retrying in an hour");
             }
+            // Last, because it removes deleted data from the write-ahead log.
+            sweep(&store, now, retention_ms).await;
         }
     }));
+    record_activity(tasks, stop, &app.sockets);
 
     tasks.spawn(app.blobs.clone().end_transfers(stop.clone()).boxed());
     let blobs = app.blobs.clone();
@@ -116,6 +100,45 @@ pub(super) fn spawn(tasks: &TaskTracker, stop: &CancellationToken, app: &App, re
             }
             if let Ok(Some(made)) = last_backup(&store).await {
                 metrics::gauge!(LAST_BACKUP).set(gauge_value(made.0 / 1000));
+            }
+        }
+    }));
+}
+
+/// Starts the tasks of a shard.
+pub(super) fn tend_mailboxes(
+    tasks: &TaskTracker,
+    stop: &CancellationToken,
+    context: &SessionContext,
+    retention_ms: u64,
+) {
+    let (store, clock) = (context.store.clone(), Arc::clone(&context.clock));
+    tasks.spawn(every(SWEEP, stop.clone(), move || {
+        let (store, now) = (store.clone(), clock());
+        async move { sweep(&store, now, retention_ms).await }
+    }));
+    record_activity(tasks, stop, context);
+}
+
+async fn sweep(store: &Store, now: Millis, retention_ms: u64) {
+    match store.sweep(now, retention_ms).await {
+        Ok(swept) => count_expired(swept),
+        Err(error) => tracing::warn!(%error, "expired items could not be deleted; retrying in an hour"),
+    }
+}
+
+/// Starts to record that the connected devices are in use.
+fn record_activity(tasks: &TaskTracker, stop: &CancellationToken, context: &SessionContext) {
+    let (sessions, store, clock) =
+        (context.sessions.clone(), context.store.clone(), Arc::clone(&context.clock));
+    tasks.spawn(every(SWEEP, stop.clone(), move || {
+        let (store, now, devices) = (store.clone(), clock(), sessions.devices());
+        async move {
+            // In parts, so that messages do not wait for this.
+            for part in devices.chunks(ACTIVITY_PART) {
+                if let Err(error) = store.record_activity(now, part.to_vec()).await {
+                    tracing::warn!(%error, "cannot record account activity; retrying in an hour");
+                }
             }
         }
     }));

@@ -35,6 +35,7 @@ use super::queues::lane_sync::{LaneSync, SlotLanes};
 use super::types::{Session, StoreCallbacks};
 use crate::engine::columns::Row;
 use crate::outages::Outages;
+use crate::shards::layout::Layout;
 
 /// The relay's store. Clones share one database, one journal and one writer.
 #[derive(Clone)]
@@ -65,6 +66,7 @@ struct Inner {
     lookups: Lookups,
     large_bodies: LargeBodies,
     own: Domain,
+    fence: i64,
     ownership: Ownership,
     writer: Mutex<Option<JoinHandle<()>>>,
     lost: CancellationToken,
@@ -146,9 +148,11 @@ impl Store {
         quotas: Quotas,
     ) -> Self {
         let (commands, queue) = mpsc::channel(MAX_WAITING_JOBS);
-        let shared = Arc::new(SharedQueues::default());
+        let shared = Arc::new(opened.shared);
         let tx = Tx {
             shared: Arc::clone(&shared),
+            layout: shared.layout,
+            must_confirm: Default::default(),
             savepoint: Default::default(),
             conn: Conn::new(opened.writer, opened.fence),
             journal: opened.journal,
@@ -198,6 +202,7 @@ impl Store {
             lookups: Lookups::default(),
             large_bodies: LargeBodies::default(),
             own: domain.clone(),
+            fence: opened.fence,
             ownership,
             writer,
             lost,
@@ -273,6 +278,16 @@ impl Store {
     #[must_use]
     pub fn domain(&self) -> &Domain {
         &self.inner.own
+    }
+
+    /// Returns how the store is split, and which part of it this is.
+    #[must_use]
+    pub fn layout(&self) -> Layout {
+        self.inner.shared.layout
+    }
+
+    pub(crate) fn fence(&self) -> i64 {
+        self.inner.fence
     }
 
     /// Returns the data folder.

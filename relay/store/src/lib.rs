@@ -41,6 +41,7 @@
 //! | `people` | the organisation: names, teams, the directory |
 //! | `rooms` | rooms, rosters, commits, tickets, forks |
 //! | `queues` | mailboxes, lanes to and from other relays, slots, mailbags, expiry |
+//! | `shards` | a store that is split into parts: copies, and the lanes between the parts |
 //! | `blobs` | files: which ones, for whom, until when; usage by account, and refused files |
 //! | `administration` | tokens of administrators, and what they have changed |
 //! | `upkeep` | the last backup, damage of files, the claim to the place for files |
@@ -71,6 +72,7 @@ pub mod people;
 pub mod postgres;
 pub mod queues;
 pub mod rooms;
+pub mod shards;
 #[cfg(test)]
 mod tests;
 mod types;
@@ -116,6 +118,10 @@ pub use self::rooms::forks::{Contradiction, Fork, KnownFork};
 pub use self::rooms::room::{Advance, CreateRoomOutcome, RoomRow, RoomState, StepOutcome};
 pub use self::rooms::statistics::RoomCount;
 pub use self::rooms::tickets::Invitation;
+pub use self::shards::ends::OpenEnd;
+pub use self::shards::lanes::{Parcel, ParcelSeq, SHARD_PATIENCE, ShardBacklog};
+pub use self::shards::layout::{Layout, MAX_SHARDS, Part, Parts};
+pub use self::shards::receive::IfAhead;
 pub use self::types::{
     AppendOutcome, ClaimOutcome, ExpiredCounts, HelloOutcome, IncomingLaneId, KeyPackageStock, LaneId,
     LaneItem, LaneStatus, MailboxItem, RegisterOutcome, Session, SessionOutcome, StockedKeyPackage,

@@ -43,6 +43,8 @@ pub struct StoreCallbacks {
     pub lane: Arc<dyn Fn(LaneId) + Send + Sync>,
     /// A device was revoked or its account was deleted, so its connections and wake-ups must end.
     pub revoked: Arc<dyn Fn(MailboxKey) + Send + Sync>,
+    /// A shard has learned that a device is suspended or shut out, so its connection must end.
+    pub barred: Arc<dyn Fn(MailboxKey) + Send + Sync>,
 }
 
 impl StoreCallbacks {
@@ -50,7 +52,14 @@ impl StoreCallbacks {
     #[must_use]
     pub fn none() -> Self {
         let (mailbox, slots) = (Arc::new(|_| ()), Arc::new(|_, _| ()));
-        Self { mailbox, slots, wake: Arc::new(|_| ()), lane: Arc::new(|_| ()), revoked: Arc::new(|_| ()) }
+        Self {
+            mailbox,
+            slots,
+            wake: Arc::new(|_| ()),
+            lane: Arc::new(|_| ()),
+            revoked: Arc::new(|_| ()),
+            barred: Arc::new(|_| ()),
+        }
     }
 }
 

@@ -1,4 +1,4 @@
-//! The connection from a node to the owner: HTTP/2 over TLS, with one stream for each request and each socket.
+//! The connection from a node to the owner, or to a shard: HTTP/2 over TLS, with one stream for each request and each socket.
 
 use std::convert::Infallible;
 use std::sync::Arc;
@@ -9,13 +9,15 @@ use futures::future::BoxFuture;
 use hyper::service::service_fn;
 use hyper::{client, server};
 use hyper_util::rt::{TokioExecutor, TokioIo, TokioTimer};
+use posthouse_relay_store::Part;
 use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};
 use tokio::net::{TcpListener, TcpStream};
 use tokio::task::JoinSet;
 use tokio::time::{Instant, sleep, timeout};
 
 use super::owner::{Owner, Route};
-use super::tls::NodeTls;
+use super::routes::Routes;
+use super::tls::{NodeTls, SHARD_PROTOCOL};
 
 /// What the owner sends when it is ready for requests: the version of this protocol.
 const READY: u8 = 1;
@@ -28,7 +30,7 @@ const RETRY: Duration = Duration::from_millis(200);
 /// Maximum time for running requests when the owner hands over.
 pub const DRAIN: Duration = Duration::from_millis(250);
 /// Maximum connections of other nodes, including those in their handshake.
-const MAX_LINKS: usize = 1024;
+const MAX_LINKS: usize = 4096;
 /// Bytes of one stream that may wait at its receiver.
 pub(super) const STREAM_WINDOW: u32 = 256 * 1024;
 /// The same for all streams: the maximum of HTTP/2, so that slow clients do not block others.
@@ -36,17 +38,22 @@ const LINK_WINDOW: u32 = (1 << 31) - 1;
 /// Maximum size of the headers of a request, bytes. It is above what a client may send.
 const MAX_HEADERS: u32 = 256 * 1024;
 
-/// Keeps a link to the owner at an address.
-pub fn keep<'a>(tls: &'a NodeTls, address: &'a str, owner: &'a Owner) -> BoxFuture<'a, Infallible> {
+/// Keeps a link to the node at an address, which has a part of the store.
+pub fn keep<'a>(
+    tls: &'a NodeTls,
+    address: &'a str,
+    part: Part,
+    owner: &'a Owner,
+) -> BoxFuture<'a, Infallible> {
     Box::pin(async move {
         let mut last = String::new();
         loop {
-            let why = Box::pin(connect(tls, address, owner))
+            let why = Box::pin(connect(tls, address, part, owner))
                 .await
                 .err()
                 .map_or_else(|| "it has handed over".into(), |error| format!("{error:#}"));
             if why != last {
-                tracing::warn!(owner = address, why, "there is no connection to the owner");
+                tracing::warn!(owner = address, why, "there is no connection to {part}");
                 last = why;
             }
             sleep(RETRY).await;
@@ -54,8 +61,13 @@ pub fn keep<'a>(tls: &'a NodeTls, address: &'a str, owner: &'a Owner) -> BoxFutu
     })
 }
 
-async fn connect(tls: &NodeTls, address: &str, owner: &Owner) -> anyhow::Result<()> {
+async fn connect(tls: &NodeTls, address: &str, part: Part, owner: &Owner) -> anyhow::Result<()> {
+    let tls = if part == Part::OWNER { tls.clone() } else { tls.for_shards() };
     let mut stream = timeout(TIMEOUT, tls.connect(address)).await??;
+    if part != Part::OWNER {
+        stream.write_u8(part.0).await?;
+        stream.flush().await?;
+    }
     anyhow::ensure!(
         timeout(TIMEOUT, stream.read_u8()).await?? == READY,
         "it has a newer version; upgrade this node"
@@ -70,19 +82,19 @@ async fn connect(tls: &NodeTls, address: &str, owner: &Owner) -> anyhow::Result<
         .max_local_error_reset_streams(None)
         .handshake(TokioIo::new(stream))
         .await?;
-    tracing::info!(owner = address, "this node forwards to the owner");
+    tracing::info!(owner = address, "this node forwards to {part}");
     let _route = owner.set(Route::Remote(sender));
     Ok(connection.await?)
 }
 
-/// Serves the links of other nodes whenever this one is the owner.
-pub fn serve(listener: TcpListener, tls: NodeTls, owner: Owner) -> BoxFuture<'static, Infallible> {
+/// Serves the links of other nodes whenever this one has the part that they ask for.
+pub fn serve(listener: TcpListener, tls: NodeTls, parts: Routes) -> BoxFuture<'static, Infallible> {
     Box::pin(async move {
         let mut links = JoinSet::new();
         loop {
             tokio::select! {
                 accepted = listener.accept(), if links.len() < MAX_LINKS => match accepted {
-                    Ok((stream, _)) => drop(links.spawn(serve_link(stream, tls.clone(), owner.clone()))),
+                    Ok((stream, _)) => drop(links.spawn(serve_link(stream, tls.clone(), parts.clone()))),
                     Err(error) => {
                         tracing::warn!(%error, "cannot accept the connection of a node");
                         sleep(RETRY).await;
@@ -94,8 +106,11 @@ pub fn serve(listener: TcpListener, tls: NodeTls, owner: Owner) -> BoxFuture<'st
     })
 }
 
-async fn serve_link(stream: TcpStream, tls: NodeTls, owner: Owner) -> anyhow::Result<()> {
+async fn serve_link(stream: TcpStream, tls: NodeTls, parts: Routes) -> anyhow::Result<()> {
     let mut stream = timeout(TIMEOUT, tls.accept(stream)).await??;
+    let is_for_shard = stream.get_ref().1.alpn_protocol() == Some(SHARD_PROTOCOL);
+    let part = if is_for_shard { Part(timeout(TIMEOUT, stream.read_u8()).await??) } else { Part::OWNER };
+    let Some(owner) = parts.to(part) else { anyhow::bail!("the store has no {part}") };
     // Other nodes see the lease before the takeover is complete.
     let Some((Route::Local(routes), ended)) = owner.route(Instant::now() + TIMEOUT).await else {
         return Ok(());

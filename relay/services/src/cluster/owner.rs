@@ -1,4 +1,4 @@
-//! A node's way to the current owner.
+//! A node's way to the current owner of the store, or of one of its shards.
 
 use std::net::SocketAddr;
 use std::sync::Arc;
@@ -48,7 +48,7 @@ impl Port {
 /// What the owner answers with.
 pub struct OwnerRoutes {
     /// The router for each port.
-    pub routers: [(Port, Router); 4],
+    pub routers: Vec<(Port, Router)>,
     /// Requests that are being answered.
     pub requests: TaskTracker,
 }

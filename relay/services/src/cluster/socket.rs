@@ -1,4 +1,5 @@
-//! WebSocket connections of clients at a node. Their messages go through a tunnel to whichever node is the owner.
+//! WebSocket connections of clients at a node. Their messages go through a tunnel to whichever node has their mailbox:
+//! the owner, or that of a shard.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -22,8 +23,9 @@ use tokio_util::sync::CancellationToken;
 use tokio_util::task::TaskTracker;
 
 use super::forward::{PATIENCE, forward, unavailable};
-use super::owner::{Owner, Port};
+use super::owner::Port;
 use super::resume::{Resume, Verdict};
+use super::routes::Routes;
 use crate::error::ApiError;
 use crate::metrics::NODE_SOCKETS;
 use crate::sessions::frames::{Disconnect, decode};
@@ -47,7 +49,7 @@ const BATCH_BYTES: usize = 256 * 1024;
 
 /// The connections of a node.
 pub struct Sockets {
-    owner: Owner,
+    routes: Routes,
     permits: Arc<Semaphore>,
     idle_resumes: Semaphore,
     max: u32,
@@ -63,9 +65,9 @@ struct Tunnel {
 
 impl Sockets {
     /// Creates the state for at most `max` connections.
-    pub fn new(owner: Owner, max: u32, stop: CancellationToken, tasks: TaskTracker) -> Arc<Self> {
+    pub fn new(routes: Routes, max: u32, stop: CancellationToken, tasks: TaskTracker) -> Arc<Self> {
         Arc::new(Self {
-            owner,
+            routes,
             permits: Arc::new(Semaphore::new(max as usize)),
             idle_resumes: Semaphore::new(MAX_IDLE_RESUMES),
             max,
@@ -99,17 +101,13 @@ impl Sockets {
         if is_resumed {
             request.headers_mut().insert(tunnel::RESUMED, HeaderValue::from(1));
         }
-        match timeout_at(deadline, Box::pin(self.owner.send(Port::Nodes, request, deadline)))
-            .await
-            .ok()
-            .flatten()
-        {
-            Some((answer, ended)) if answer.status().is_success() => {
-                Ok(Tunnel { up, down: TunnelReader::new(answer.into_body()), ended })
-            }
-            Some((refusal, _)) => Err(refusal),
-            None => Err(unavailable(Port::Clients)),
+        let sent =
+            timeout_at(deadline, Box::pin(self.routes.send_to_mailbox(Port::Nodes, request, deadline))).await;
+        let (answer, ended) = sent.map_err(|_| unavailable(Port::Clients))??;
+        if !answer.status().is_success() {
+            return Err(answer);
         }
+        Ok(Tunnel { up, down: TunnelReader::new(answer.into_body()), ended })
     }
 }
 
@@ -122,7 +120,7 @@ async fn connect(
     let session =
         request.headers().get(AUTHORIZATION).and_then(|value| HeaderValue::from_bytes(value.as_bytes()).ok());
     let (Ok(upgrade), Some(mut session)) = (upgrade, session) else {
-        return forward(&node.owner, Port::Clients, request).await;
+        return forward(node.routes.owner(), Port::Clients, request).await;
     };
     session.set_sensitive(true);
     let tunnel = match node.tunnel(&session, false, Instant::now() + PATIENCE).await {

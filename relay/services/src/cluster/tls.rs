@@ -14,6 +14,8 @@ use zeroize::Zeroizing;
 
 /// The name in the certificate.
 const NAME: &str = "node.invalid";
+/// The protocol of a link to a shard, on which the client first sends the shard's number. A link to the owner has none.
+pub(super) const SHARD_PROTOCOL: &[u8] = b"posthouse-shard";
 /// What precedes the seed of an Ed25519 key in PKCS #8 (RFC 8410).
 const PKCS8_PREFIX: &[u8] = b"\x30\x2e\x02\x01\x00\x30\x05\x06\x03\x2b\x65\x70\x04\x22\x04\x20";
 
@@ -39,10 +41,11 @@ impl NodeTls {
         let (roots, provider) = (Arc::new(roots), Arc::new(rustls::crypto::aws_lc_rs::default_provider()));
         let clients =
             WebPkiClientVerifier::builder_with_provider(Arc::clone(&roots), Arc::clone(&provider)).build()?;
-        let server = ServerConfig::builder_with_provider(Arc::clone(&provider))
+        let mut server = ServerConfig::builder_with_provider(Arc::clone(&provider))
             .with_protocol_versions(&[&TLS13])?
             .with_client_cert_verifier(clients)
             .with_single_cert(vec![certificate.clone()], key.clone_key().into())?;
+        server.alpn_protocols = vec![SHARD_PROTOCOL.to_vec()];
         let client = ClientConfig::builder_with_provider(provider)
             .with_protocol_versions(&[&TLS13])?
             .with_root_certificates(roots)
@@ -55,6 +58,13 @@ impl NodeTls {
         let stream = TcpStream::connect(address).await?;
         stream.set_nodelay(true)?;
         Ok(self.connector.connect(ServerName::try_from(NAME)?, stream).await?)
+    }
+
+    /// Returns the configuration for links to shards.
+    pub(super) fn for_shards(&self) -> Self {
+        let mut client = ClientConfig::clone(self.connector.config());
+        client.alpn_protocols = vec![SHARD_PROTOCOL.to_vec()];
+        Self { connector: Arc::new(client).into(), ..self.clone() }
     }
 
     pub(super) async fn accept(&self, stream: TcpStream) -> std::io::Result<server::TlsStream<TcpStream>> {

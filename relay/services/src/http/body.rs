@@ -9,7 +9,7 @@ use std::time::Duration;
 use axum::Json;
 use axum::body::{Body, HttpBody as _};
 use axum::extract::rejection::JsonRejection;
-use axum::extract::{FromRequest, FromRequestParts, Path, Query, Request};
+use axum::extract::{FromRef, FromRequest, FromRequestParts, Path, Query, Request};
 use axum::http::StatusCode;
 use axum::http::request::Parts;
 use futures::StreamExt as _;
@@ -53,11 +53,14 @@ pub(super) const fn body_with(bytes: usize) -> usize {
 /// Extracts a JSON body of at most `MAX` bytes from a request with a session.
 pub(super) struct JsonBody<T, const MAX: usize = MAX_SMALL_BODY>(pub(super) T);
 
-impl<T: DeserializeOwned, const MAX: usize> FromRequest<App> for JsonBody<T, MAX> {
+impl<T: DeserializeOwned, S: Send + Sync, const MAX: usize> FromRequest<S> for JsonBody<T, MAX>
+where
+    RequestIntake: FromRef<S>,
+{
     type Rejection = ApiError;
 
-    async fn from_request(request: Request, app: &App) -> Result<Self, ApiError> {
-        read_charged(&app.reception, request, MAX).await.map(Self)
+    async fn from_request(request: Request, state: &S) -> Result<Self, ApiError> {
+        read_charged(&RequestIntake::from_ref(state), request, MAX).await.map(Self)
     }
 }
 

@@ -1,5 +1,7 @@
 //! The items that wait for a device, without a connection: `/v1/mailbox`.
 
+use std::sync::Arc;
+
 use axum::Json;
 use axum::extract::State;
 use posthouse_spec::MailboxSeq;
@@ -9,8 +11,10 @@ use serde::Deserialize;
 use super::auth::Caller;
 use super::body::QueryParams;
 use crate::accounts::store_failed;
-use crate::app::App;
+use crate::app::RequestIntake;
 use crate::error::ApiResult;
+use crate::sessions::SessionContext;
+use crate::wake::Wakes;
 
 /// The query of `peek`.
 #[derive(Deserialize)]
@@ -28,13 +32,16 @@ pub(super) struct PeekQuery {
     responses((status = 200, description = "The items, oldest first.", body = MailboxResponse))
 )]
 pub(super) async fn peek(
-    State(App { store, sockets, reception, wakes, .. }): State<App>,
+    State(sockets): State<Arc<SessionContext>>,
+    State(reception): State<RequestIntake>,
+    State(wakes): State<Wakes>,
     caller: Caller,
     QueryParams(PeekQuery { after }): QueryParams<PeekQuery>,
 ) -> ApiResult<Json<MailboxResponse>> {
     let _turn = reception.log_reads.take(caller.account).await;
     wakes.peeked(&caller);
-    let items = store.peek(*caller, MailboxSeq(after)).await.map_err(store_failed("reading a mailbox"))?;
+    let items =
+        sockets.store.peek(*caller, MailboxSeq(after)).await.map_err(store_failed("reading a mailbox"))?;
     let items =
         items.iter().map(|item| WaitingItem { seq: item.seq.0, item: Base64(item.delivery.to_vec()) });
     Ok(Json(MailboxResponse { items: items.collect(), colleagues: sockets.colleagues }))
@@ -47,6 +54,9 @@ pub(super) async fn peek(
     post, path = "/v1/mailbox/ephemerals", operation_id = "takeEphemerals", security(("session" = [])),
     responses((status = 200, description = "The CBOR of each `ephemeral-push` in base64url, oldest first.", body = Vec<String>))
 )]
-pub(super) async fn ephemerals(State(App { sockets, .. }): State<App>, caller: Caller) -> Json<Vec<Base64>> {
+pub(super) async fn ephemerals(
+    State(sockets): State<Arc<SessionContext>>,
+    caller: Caller,
+) -> Json<Vec<Base64>> {
     Json(sockets.sessions.peek_ephemerals(*caller).iter().map(Base64::of).collect())
 }

@@ -34,13 +34,18 @@ mod web_app;
 use axum::Router;
 use axum::extract::DefaultBodyLimit;
 use axum::middleware::{from_fn, from_fn_with_state, map_response};
-use axum::routing::{get, post};
+use axum::routing::{get, post, put};
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
-use crate::app::{App, MetricsAccess};
+use crate::app::{App, MetricsAccess, ShardApp};
 use crate::error::unify_body;
 use crate::sessions::tunnel;
+use crate::shards::ADMIT;
+
+/// The paths that a device's shard serves, if the store has shards.
+pub(crate) const SHARD_PATHS: [&str; 5] =
+    ["/v1/mailbox", "/v1/mailbox/ephemerals", "/v1/wake", "/v1/wake/mutes", "/v1/wake/test"];
 
 /// Returns the router of the whole API.
 pub fn router(app: App) -> Router {
@@ -60,8 +65,31 @@ pub fn router(app: App) -> Router {
 pub fn router_for_nodes(app: App) -> Router {
     Router::new()
         .route(tunnel::PATH, post(socket::tunnel))
+        .route(ADMIT, get(socket::admit_to_shard))
         .route("/v1/blobs/{blob}/{chunk}", get(blobs::permit))
         .with_state(app)
+}
+
+/// Returns a shard's router for [`SHARD_PATHS`].
+pub fn router_of_shard(app: ShardApp) -> Router {
+    let [mailbox, ephemerals, wake, mutes, test] = SHARD_PATHS;
+    Router::new()
+        .route(mailbox, get(mailbox::peek))
+        .route(ephemerals, post(mailbox::ephemerals))
+        .route(wake, get(wake::show).put(wake::set).delete(wake::forget))
+        .route(mutes, put(wake::set_mutes))
+        .route(test, post(wake::test))
+        .layer(from_fn(deadline::deadline))
+        .layer(DefaultBodyLimit::disable())
+        .layer(from_fn_with_state(app.reception.clone(), usage::track))
+        .layer(map_response(unify_body))
+        .layer(from_fn(deadline::count))
+        .with_state(app)
+}
+
+/// Returns a shard's router for the connections that nodes have accepted.
+pub fn router_of_shard_for_nodes(app: ShardApp) -> Router {
+    Router::new().route(tunnel::PATH, post(socket::tunnel)).with_state(app)
 }
 
 /// Returns the router for what each node answers about itself.

@@ -50,7 +50,7 @@ pub async fn serve(
     mut permit: ConnectionPermit,
 ) {
     let who = session.who;
-    let end = match &handshake(&mut sink, &mut stream, session, &context, permit.is_resumed).await {
+    let end = match &handshake(&mut sink, &mut stream, session, &context, &mut permit).await {
         Ok(shared) => {
             permit.hello_received();
             run_loops(shared, &mut sink, &mut stream).await
@@ -102,11 +102,11 @@ async fn without_mailbox(context: &SessionContext, who: &MailboxKey) -> Disconne
         if context.store.deletion(&who.account).await?.is_some() {
             return Ok(Disconnect::deleted());
         }
-        Ok(match context.store.account(&who.account).await? {
-            Some(account) if account.is_active(&who.device) => {
+        Ok(match context.store.has_only_moved(who).await? {
+            true => {
                 Disconnect::Refused(Refusal::Unauthenticated, "the account has moved; log in again".into())
             }
-            _ => Disconnect::revoked(),
+            false => Disconnect::revoked(),
         })
     });
     reason.await.unwrap_or_else(|error: StoreError| Disconnect::store_failed("looking up an account", &error))
@@ -117,7 +117,7 @@ async fn handshake(
     stream: &mut Stream,
     session: Session,
     context: &Arc<SessionContext>,
-    is_resumed: bool,
+    permit: &mut ConnectionPermit,
 ) -> Result<SharedState, Disconnect> {
     let hello = receive_hello(stream, context).await?;
     if hello.version != SOCKET_VERSION {
@@ -134,7 +134,7 @@ async fn handshake(
     // connection.
     let connected = context
         .sessions
-        .register(who, hello.slots.is_some(), is_resumed)
+        .register(who, hello.slots.is_some(), permit.is_resumed)
         .ok_or_else(Disconnect::shutting_down)?;
     let now = (context.clock)();
     let outcome = context.store.hello(who, &hello).await.map_err(|error| failed(&error))?;
@@ -162,7 +162,12 @@ async fn handshake(
                 slots,
                 colleagues: context.colleagues,
                 link_page: Some(true),
-                name: context.store.assigned_name(&who.account).await.map_err(|error| failed(&error))?,
+                name: match permit.name.take() {
+                    Some(name) => Some(*name),
+                    None => {
+                        context.store.assigned_name(&who.account).await.map_err(|error| failed(&error))?
+                    }
+                },
                 slot_leaves: Some(MAX_SLOT_LEAVES as u64),
             }
         }

@@ -10,7 +10,7 @@ use posthouse_relay_store::maps::HashMap;
 use posthouse_relay_turn::SharedSwitch;
 use posthouse_spec::client::socket::{EphemeralPush, SlotPush};
 use posthouse_spec::limits::MAX_DEVICES;
-use posthouse_spec::{AccountId, DeviceId};
+use posthouse_spec::{AccountId, AliasName, DeviceId};
 use tokio::sync::{Notify, OwnedSemaphorePermit, Semaphore};
 use tokio_util::sync::CancellationToken;
 use tokio_util::task::TaskTracker;
@@ -75,6 +75,8 @@ pub struct ConnectionPermit {
     before_hello: Option<Box<Share<MailboxKey>>>,
     /// Whether a node continues a connection that was open before.
     pub(crate) is_resumed: bool,
+    /// In a shard: the name that the account is to have, according to the owner.
+    pub(crate) name: Option<Box<AliasName>>,
     _share: Share<AccountId>,
     _permit: OwnedSemaphorePermit,
     _task: TaskTrackerToken,
@@ -202,6 +204,7 @@ impl Sessions {
         Some(ConnectionPermit {
             before_hello,
             is_resumed: false,
+            name: None,
             _share: share,
             _permit: permit,
             _task: self.0.tasks.token(),

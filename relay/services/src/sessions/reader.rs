@@ -156,6 +156,12 @@ impl PendingSubmits {
             let permitted = run.iter().take_while(|_| rate.take(shared.who.account, now).is_ok()).count();
             run.split_off(permitted)
         });
+        if let Some(catch_up) = &shared.context.catch_up {
+            for submit in &run {
+                // Otherwise the device would be told to wait for a decision that it already has.
+                Box::pin(catch_up.with_room(&shared.context.store, submit.room, submit.epoch)).await;
+            }
+        }
         let numbers: Vec<Number> = run.iter().map(|submit| submit.number).collect();
         let taken = shared.context.store.submit_all((shared.context.clock)(), shared.who, run).await;
         self.runs.push_back(Box::pin(async move {

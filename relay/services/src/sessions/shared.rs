@@ -15,6 +15,7 @@ use super::answers::Answers;
 use super::ephemerals::Ephemerals;
 use super::live::{ConnectedDevice, Sessions};
 use crate::budget::rate_limit::SharedRateLimiter;
+use crate::shards::CatchUp;
 
 /// The parts of the relay that all connections use.
 pub struct SessionContext {
@@ -28,6 +29,8 @@ pub struct SessionContext {
     pub sessions: Sessions,
     /// The delivery of ephemerals.
     pub ephemerals: Ephemerals,
+    /// In a shard: waits for what the owner has decided.
+    pub catch_up: Option<CatchUp>,
     /// Whether colleagues need not accept each other, if the relay has a directory.
     pub colleagues: Option<bool>,
     /// The operator's limit for the messages of each account.

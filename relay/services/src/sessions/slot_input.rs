@@ -3,6 +3,7 @@
 //! delays no messages.
 
 use std::collections::BTreeMap;
+use std::sync::Arc;
 use std::time::Duration;
 
 use futures::future::{BoxFuture, OptionFuture};
@@ -125,7 +126,7 @@ impl SlotInput {
 
     /// Hands as many slots to the store as the budget allows. The future ends when the next ones may follow.
     fn write_slots(&mut self, shared: &SharedState) -> BoxFuture<'static, ()> {
-        let (now, mut written, mut pause) = (self.elapsed(), Vec::new(), None);
+        let (now, mut slots, mut pause) = (self.elapsed(), Vec::new(), None);
         let [budget, _] = &mut self.budgets;
         while let Some(first) = self.slots.first_entry() {
             if let Err(wait) = budget.take((), now) {
@@ -134,9 +135,18 @@ impl SlotInput {
             }
             let SlotPut { room, epoch, tag, kind, version, body } = first.remove();
             let slot = SlotItem { room, epoch, tag, kind, version, body };
-            written.push(shared.context.store.put_slot((shared.context.clock)(), shared.who, slot));
+            slots.push(slot);
         }
+        let (context, who) = (Arc::clone(&shared.context), shared.who);
         Box::pin(async move {
+            if let Some(catch_up) = &context.catch_up {
+                for slot in &slots {
+                    Box::pin(catch_up.with_room(&context.store, slot.room, slot.epoch)).await;
+                }
+            }
+            // All are queued before the first is awaited, so that they share a transaction.
+            let written: Vec<_> =
+                slots.into_iter().map(|slot| context.store.put_slot((context.clock)(), who, slot)).collect();
             for slot in written {
                 if let Err(error) = slot.await {
                     tracing::warn!(%error, "a slot could not be written; the device sends it again");

@@ -406,7 +406,8 @@ impl Tx {
             .map_err(StoreError::sql("create a mailbox"))?;
             self.caches.devices.remove(&MailboxKey { account: id, device: keys.device });
         }
-        self.close_mailboxes(&id, |device| !account.is_active(device)).await
+        self.close_mailboxes(&id, |device| !account.is_active(device)).await?;
+        self.copy_account(&id).await
     }
 
     /// Closes the mailboxes of an account's devices for which `goes` is true.
@@ -421,13 +422,15 @@ impl Tx {
             .fetch_all(self.conn.tx().await?)
             .await
             .map_err(StoreError::sql("list an account's devices"))?;
+        let mut has_closed = false;
         for row in rows {
             let device = row.fixed(1, DeviceId::from_slice)?;
             if goes(&device) {
                 self.close_mailbox(MailboxKey { account: *account, device }, row.row_id(0)?).await?;
+                has_closed = true;
             }
         }
-        Ok(())
+        if has_closed { self.restrict_account(account).await } else { Ok(()) }
     }
 
     async fn close_mailbox(&mut self, who: MailboxKey, device: i64) -> Result<(), StoreError> {

@@ -53,6 +53,7 @@ impl Store {
                 }
                 // Cached rooms contain the effect of blocks.
                 tx.caches.rooms.clear();
+                tx.restrict_account(&by).await?;
                 Ok(true)
             })
         })

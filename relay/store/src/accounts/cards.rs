@@ -24,7 +24,7 @@ use crate::queues::inbound::PlaceOutcome;
 use crate::types::LaneId;
 
 /// Maximum cards that wait for one device.
-const MAX_CARDS: u64 = 256;
+pub(crate) const MAX_CARDS: u64 = 256;
 /// Maximum number of other admins who get a copy of a join request.
 const MAX_COPIES: usize = 16;
 

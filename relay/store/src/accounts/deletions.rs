@@ -67,6 +67,7 @@ pub(crate) const TABLES_OF_ROOM: &[&str] = &[
     "evidence",
     "exclusions",
     "forks",
+    "open_ends",
     "commits",
     "group_infos",
     "snapshots",
@@ -182,7 +183,7 @@ impl Tx {
         let entry = self.room(room).await?.filter(|entry| entry.context.kind == RoomKind::Direct);
         let Some(roster) = entry.map(|entry| entry.roster.clone()) else { return Ok(None) };
         let mut there = roster.mailboxes(&own);
-        there.retain(|who| Some(&who.account) != from);
+        there.retain(|who| Some(&who.account) != from && self.knows(&who.account));
         let accounts: Vec<AccountId> = there.iter().map(|who| who.account).collect();
         let Some(account) = accounts.first() else { return Ok(None) };
         if !self.existing(there).await?.is_empty() {
@@ -239,6 +240,7 @@ impl Tx {
             self.forget_person(&person.id).await?;
         }
         self.run_with_id("DELETE FROM listings WHERE account = ?1".to_owned(), id.as_bytes(), doing).await?;
+        let blockers = self.blockers_at_shards(&id).await?;
         for (table, which) in ROWS_OF_ACCOUNT {
             self.run_with_id(format!("DELETE FROM {table} WHERE {which}"), id.as_bytes(), doing).await?;
         }
@@ -248,7 +250,8 @@ impl Tx {
             devices_of_account!()
         );
         self.run_with_id(unnamed.to_owned(), id.as_bytes(), doing).await?;
-        for room in self.rooms_without_others(&id).await? {
+        let rooms = self.rooms_without_others(&id).await?;
+        for room in &rooms {
             for table in TABLES_OF_ROOM {
                 self.run_with_id(format!("DELETE FROM {table} WHERE room = ?1"), room.as_bytes(), doing)
                     .await?;
@@ -265,6 +268,11 @@ impl Tx {
             .execute(self.conn.tx().await?)
             .await
             .map_err(StoreError::sql(doing))?;
+        self.forget_at_shards(&id, rooms).await?;
+        self.restrict_account(&id).await?;
+        for blocker in blockers {
+            self.copy_account(&blocker).await?;
+        }
         self.announce_state(now, &id).await?;
         Ok(DeletedAccount { at: now, wish })
     }
@@ -282,6 +290,20 @@ impl Tx {
             .await
             .map_err(StoreError::sql(doing))?;
         Ok(())
+    }
+
+    /// Returns the accounts whose copies in shards say that they have blocked this one.
+    async fn blockers_at_shards(&mut self, account: &AccountId) -> Result<Vec<AccountId>, StoreError> {
+        if !self.layout.owns_shards() {
+            return Ok(Vec::new());
+        }
+        let query =
+            Query::new("SELECT by_account FROM blocks WHERE account = ?").bind(account.as_bytes().as_slice());
+        self.rows("look for blocks", query)
+            .await?
+            .iter()
+            .map(|row| row.fixed(0, AccountId::from_slice))
+            .collect()
     }
 
     /// Deletes the stored answers to claims of the account's key packages and to its own claims.

@@ -113,6 +113,10 @@ impl Tx {
         room: RoomId,
         bytes: u64,
     ) -> Result<bool, StoreError> {
+        if self.layout.owns_shards() {
+            // The shard checks the mailbox.
+            return Ok(self.lane_admits(self.layout.part_of(&who.account), bytes));
+        }
         let quota = self.quota;
         let Some(entry) = self.device(who).await? else { return Ok(false) };
         // The backlog of all rooms is an upper bound for this room, and is already known.
@@ -183,14 +187,20 @@ impl Tx {
         Ok(())
     }
 
-    /// Returns those of `mailboxes` that belong to active local devices.
+    /// Returns those of `mailboxes` that belong to active local devices. A shard knows only its own.
     pub(crate) async fn existing(
         &mut self,
         mut mailboxes: Vec<MailboxKey>,
     ) -> Result<Vec<MailboxKey>, StoreError> {
+        mailboxes.retain(|who| self.knows(&who.account));
         self.load_devices(&mailboxes).await?;
         mailboxes.retain(|who| matches!(self.caches.devices.get(who), Some(Some(_))));
         Ok(mailboxes)
+    }
+
+    /// Checks whether this part of the store has the rows of a local account.
+    pub(crate) fn knows(&self, account: &AccountId) -> bool {
+        !self.layout.is_shard() || self.layout.has(account)
     }
 
     /// Stores an item and adds it to all existing mailboxes, even to full ones. For items that must
@@ -203,6 +213,9 @@ impl Tx {
         let mailboxes = self.existing(mailboxes).await?;
         if mailboxes.is_empty() {
             return Ok(());
+        }
+        if self.layout.owns_shards() {
+            return Box::pin(self.deliver_at_shards(mailboxes, &item)).await;
         }
         let (room, bytes) = (item.room, item.size());
         let id = self.add_item(item);

@@ -7,6 +7,7 @@ use std::sync::Arc;
 
 use posthouse_crypto::Account;
 use posthouse_crypto::room::inspect_key_package;
+use posthouse_relay_rules::mailbox::MailboxKey;
 use posthouse_spec::account::EventBody;
 use posthouse_spec::{AccountId, Domain, KeyPackageHash, Millis, Signed};
 
@@ -57,6 +58,26 @@ impl Store {
         row.map_err(StoreError::sql("check whether an account has moved"))?
             .map(|row| row.domain(0))
             .transpose()
+    }
+
+    /// Checks whether a device without a mailbox has lost it only because its account has moved.
+    ///
+    /// # Errors
+    /// The database cannot be read.
+    pub async fn has_only_moved(&self, who: &MailboxKey) -> Result<bool, StoreError> {
+        if !self.layout().is_shard() {
+            return Ok(self
+                .account(&who.account)
+                .await?
+                .is_some_and(|account| account.is_active(&who.device)));
+        }
+        // A shard has no chains. If the device was revoked as well, it learns that when it logs in again.
+        let query = Query::new(
+            "SELECT 1 FROM devices d WHERE account = ? AND device = ? \
+             AND (active = 1 OR EXISTS (SELECT 1 FROM moves m WHERE m.account = d.account))",
+        );
+        let query = query.bind(who.account.as_bytes().as_slice()).bind(who.device.as_bytes().as_slice());
+        Ok(!self.rows("check whether an account has moved", query).await?.is_empty())
     }
 
     /// Replaces the chain `old` by `new`, if `old` is still the stored one. The caller has checked
@@ -163,6 +184,7 @@ impl Tx {
                 self.run_with_id(text.to_owned(), id.as_bytes(), "take an account back").await?;
             }
             self.caches.slots.clear();
+            self.forget_at_shards(&id, Vec::new()).await?;
         }
         self.sync_devices(new).await?;
         // Clients ignore a position that they have, and the losing branch may have been longer.
@@ -186,6 +208,6 @@ impl Tx {
         for text in LEAVE {
             self.run_with_id(text.to_owned(), id.as_bytes(), doing).await?;
         }
-        Ok(())
+        self.restrict_account(&id).await
     }
 }

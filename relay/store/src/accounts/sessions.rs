@@ -102,6 +102,7 @@ impl Store {
             Box::pin(async move {
                 tx.rows("note a device", inactive).await?;
                 tx.rows("shut a device out", query).await?;
+                tx.restrict_account(&who.account).await?;
                 tx.end_sessions(who).await
             })
         })
@@ -195,6 +196,25 @@ impl Tx {
             .map_err(StoreError::sql("delete expired sessions"))?;
         self.record_activity(now, who).await?;
         Ok(SessionOutcome::Opened)
+    }
+
+    /// Returns the active devices of an account that must not be connected.
+    pub(crate) async fn barred_devices(
+        &mut self,
+        account: &AccountId,
+    ) -> Result<Vec<MailboxKey>, StoreError> {
+        let query = Query::new(concat!(
+            "SELECT device FROM devices d WHERE account = ? AND active = 1 \
+             AND (EXISTS (SELECT 1 FROM suspensions u WHERE u.account = d.account) OR ",
+            is_shut!(),
+            ")"
+        ));
+        let rows = self
+            .rows("list the devices that are shut out", query.bind(account.as_bytes().as_slice()))
+            .await?;
+        rows.iter()
+            .map(|row| Ok(MailboxKey { account: *account, device: row.fixed(0, DeviceId::from_slice)? }))
+            .collect()
     }
 
     pub(crate) async fn end_sessions(&mut self, who: MailboxKey) -> Result<(), StoreError> {

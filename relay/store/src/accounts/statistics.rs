@@ -9,6 +9,8 @@ use crate::engine::error::StoreError;
 use crate::engine::query::Query;
 use crate::engine::tx::Tx;
 use crate::handle::Store;
+use crate::shards::changes::Change;
+use crate::shards::layout::Part;
 
 /// A day, milliseconds.
 const DAY_MS: u64 = 24 * 60 * 60 * 1000;
@@ -189,6 +191,10 @@ impl Store {
     pub async fn record_activity(&self, now: Millis, devices: Vec<MailboxKey>) -> Result<(), StoreError> {
         self.write(move |tx| {
             Box::pin(async move {
+                if tx.layout.is_shard() {
+                    tx.tell(Part::OWNER, Change::Active { devices });
+                    return Ok(());
+                }
                 for who in devices {
                     tx.record_activity(now, who).await?;
                 }

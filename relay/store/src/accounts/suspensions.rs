@@ -60,15 +60,15 @@ impl Store {
     /// # Errors
     /// The database cannot be written.
     pub async fn restore_account(&self, account: &AccountId) -> Result<(), StoreError> {
-        let account = account.as_bytes().to_vec();
+        let account = *account;
         self.write(move |tx| {
             Box::pin(async move {
                 Query::new("DELETE FROM suspensions WHERE account = ?")
-                    .bind(account)
+                    .bind(account.as_bytes().as_slice())
                     .execute(tx.conn.tx().await?)
                     .await
                     .map_err(StoreError::sql("restore an account"))?;
-                Ok(())
+                tx.copy_account(&account).await
             })
         })
         .await
@@ -142,6 +142,7 @@ impl Tx {
             return Ok(());
         }
         self.rows(doing, Query::new("DELETE FROM sessions WHERE account = ?").bind(id)).await?;
+        self.restrict_account(account).await?;
         self.announce_state(now, account).await
     }
 }

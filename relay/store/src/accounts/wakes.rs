@@ -13,6 +13,7 @@ use crate::engine::items::{ItemKind, NewItem};
 use crate::engine::query::Query;
 use crate::engine::tx::Tx;
 use crate::handle::Store;
+use crate::shards::changes::Change;
 use crate::types::WakeEvent;
 
 /// Number of items that are read at a time when a mailbox is searched.
@@ -201,7 +202,9 @@ impl Tx {
         item: &NewItem,
         sender: Option<AccountId>,
     ) {
-        let is_away = |who: &MailboxKey| !self.shared.mailboxes.is_watched(who);
+        // With shards, they report it when it arrives.
+        let is_away =
+            |who: &MailboxKey| self.layout.has(&who.account) && !self.shared.mailboxes.is_watched(who);
         let devices: Vec<MailboxKey> = devices.into_iter().copied().filter(is_away).collect();
         if !devices.is_empty()
             && let Some(arrival) =
@@ -209,6 +212,17 @@ impl Tx {
         {
             let source = sender.map_or_else(|| Source::Relay(item.origin.clone()), Source::Account);
             self.notifications.wakes.push(WakeEvent::Arrived { devices, arrival, source });
+        }
+    }
+
+    /// Reports that a room continues another one for these devices.
+    pub(crate) fn report_continued(&mut self, devices: Vec<MailboxKey>, previous: RoomId, successor: RoomId) {
+        for (part, devices) in self.by_shard(devices) {
+            if part == self.layout.part {
+                self.notifications.wakes.push(WakeEvent::Continued { devices, previous, successor });
+            } else {
+                self.tell(part, Change::Continued { devices, previous, successor });
+            }
         }
     }
 
@@ -220,6 +234,18 @@ impl Tx {
     ) -> Result<(), StoreError> {
         self.deliver_all(devices, NewItem { mark: Some(SILENT.to_vec()), ..item }).await
     }
+}
+
+/// Checks whether an item is a card.
+pub(crate) fn is_card(item: &NewItem) -> bool {
+    item.kind == ItemKind::Delivery && item.body.get(1..2) == Some(CARD)
+}
+
+/// Checks whether an item is an invitation or a card that wakes devices.
+pub(crate) fn wakes(item: &NewItem) -> bool {
+    item.kind == ItemKind::Delivery
+        && item.mark.is_none()
+        && matches!(item.body.get(1..2), Some(WELCOME | CARD))
 }
 
 fn stored_arrival(row: &Row) -> Result<Option<Arrival>, StoreError> {

@@ -17,6 +17,8 @@ use posthouse_spec::{
 use super::aged_map::AgedMap;
 use super::room_cache::{RoomCache, SharedRosters};
 use crate::maps::HashMap;
+use crate::shards::lanes::ParcelSeq;
+use crate::shards::layout::Part;
 use crate::types::{IncomingLaneId, LaneId};
 
 /// Maximum entries of each cache. A larger cache loses those that were not used for the longest time.
@@ -229,6 +231,8 @@ pub(crate) struct Caches {
     pub(crate) deferred: AgedMap<(Domain, RoomId), u64>,
     /// Deferred items and bytes of an origin in all rooms.
     pub(crate) deferred_by_origin: AgedMap<Domain, Backlog>,
+    /// The acknowledgements of other parts, as far as the table is known to have them.
+    pub(crate) settled_acks: HashMap<Part, ParcelSeq>,
     pub(crate) slot_counters: Option<SlotCounters>,
 }
 

@@ -15,6 +15,7 @@ use super::error::StoreError;
 use super::journal::Journal;
 use super::journal_file::{self, JournalFile};
 use super::query::{Connection, Query, Readers};
+use super::tx::SharedQueues;
 use super::{former_copy, journal};
 
 /// Name of the database file in the data folder.
@@ -70,6 +71,7 @@ const MIGRATIONS: &[(i64, &str, &str)] = &[
     (36, "peer versions", include_str!("../../../migrations/0036_peer_versions.sql")),
     (37, "settled slots", include_str!("../../../migrations/0037_settled_slots.sql")),
     (38, "created rooms", include_str!("../../../migrations/0038_created_rooms.sql")),
+    (39, "shards", include_str!("../../../migrations/0039_shards.sql")),
 ];
 
 /// An open store.
@@ -79,6 +81,7 @@ pub(crate) struct Opened {
     pub(crate) fence: i64,
     pub(crate) mark_key: MarkKey,
     pub(crate) journal: Journal,
+    pub(crate) shared: SharedQueues,
 }
 
 /// Opens the store in a folder and takes it over.
@@ -96,6 +99,7 @@ pub(crate) async fn open(
     // An interrupted move may have left it.
     remove_postgres_mark(folder)?;
     let mark_key = load_mark_key(&mut writer).await?;
+    let shared = SharedQueues::load(&mut writer).await?;
     let readers = SqlitePoolOptions::new()
         .max_connections(READERS)
         // sqlx checks a connection when it is returned. A second check before each read costs a
@@ -104,7 +108,7 @@ pub(crate) async fn open(
         .connect_with(options(folder).read_only(true))
         .await
         .map_err(StoreError::sql("open read-only connections"))?;
-    Ok((Opened { writer, readers: Readers::Sqlite(readers), fence, mark_key, journal }, lock))
+    Ok((Opened { writer, readers: Readers::Sqlite(readers), fence, mark_key, journal, shared }, lock))
 }
 
 pub(crate) fn options(folder: &Path) -> SqliteConnectOptions {

@@ -1,6 +1,8 @@
 //! Changes of the current transaction to the queues. They go to the journal or to the tables before
 //! the commit.
 
+use std::collections::BTreeMap;
+
 use bytes::Bytes;
 use posthouse_relay_rules::mailbox::MailboxKey;
 use posthouse_spec::envelope::LaneClass;
@@ -11,6 +13,10 @@ use super::recent_queue::QueueEntry;
 use super::record::{SlotRow, Windows};
 use super::unsettled_slots::SlotNotice;
 use crate::maps::{HashMap, HashSet};
+use crate::shards::changes::Change;
+use crate::shards::ends::OpenEnd;
+use crate::shards::lanes::{Parcel, ParcelSeq};
+use crate::shards::layout::Part;
 use crate::types::{IncomingLaneId, LaneId, LaneIncarnation, WakeEvent};
 
 /// Changes that are not written yet.
@@ -26,6 +32,13 @@ pub(crate) struct Pending {
     pub(crate) slots: Vec<SlotRow>,
     /// Who may read these slots, in the same order.
     pub(crate) slot_notices: Vec<SlotNotice>,
+    /// Changes for other parts of the store that are in no parcel yet.
+    pub(crate) changes: BTreeMap<Part, Vec<Change>>,
+    /// Where these have the invitations of the Welcome that is being delivered.
+    pub(crate) open_invites: BTreeMap<Part, usize>,
+    pub(crate) parcels: Vec<(Part, Parcel)>,
+    /// New positions on the lanes from other parts.
+    pub(crate) received: Vec<(Part, ParcelSeq)>,
     /// Devices whose mailbox has changed.
     pub(crate) devices: HashSet<MailboxKey>,
     /// Devices that have acknowledged items. This need not be durable, because a device repeats its
@@ -60,20 +73,46 @@ pub(crate) struct Notifications {
     pub(crate) sent: Vec<QueueEntry<LaneIncarnation>>,
     /// Revoked devices.
     pub(crate) revoked: Vec<MailboxKey>,
+    /// Devices of a shard that are suspended or shut out.
+    pub(crate) barred: Vec<MailboxKey>,
+    pub(crate) parcels: Vec<(Part, Parcel)>,
+    pub(crate) received: Vec<(Part, ParcelSeq)>,
+    pub(crate) open_ends: Vec<OpenEnd>,
 }
 
 /// State before a savepoint: lengths of the lists in [`Notifications`], and the generation of the
 /// journal.
 #[derive(Debug, Clone, Copy, Default)]
 pub(crate) struct Savepoint {
-    pub(crate) delivered: usize,
-    pub(crate) sent: usize,
-    pub(crate) revoked: usize,
-    pub(crate) wakes: usize,
+    delivered: usize,
+    sent: usize,
+    revoked: usize,
+    wakes: usize,
+    open_ends: usize,
     pub(crate) next_generation: Option<i64>,
 }
 
 impl Notifications {
+    pub(crate) fn savepoint(&self, next_generation: Option<i64>) -> Savepoint {
+        Savepoint {
+            delivered: self.delivered.len(),
+            sent: self.sent.len(),
+            revoked: self.revoked.len(),
+            wakes: self.wakes.len(),
+            open_ends: self.open_ends.len(),
+            next_generation,
+        }
+    }
+
+    /// Removes what a job has added since a savepoint. No job in a savepoint adds to the other lists.
+    pub(crate) fn roll_back_to(&mut self, savepoint: Savepoint) {
+        self.delivered.truncate(savepoint.delivered);
+        self.sent.truncate(savepoint.sent);
+        self.revoked.truncate(savepoint.revoked);
+        self.wakes.truncate(savepoint.wakes);
+        self.open_ends.truncate(savepoint.open_ends);
+    }
+
     /// Ends an incarnation of a lane, so that its reader stops.
     pub(crate) fn end_incarnation(&mut self, lane: LaneId, incarnation: Incarnation) {
         self.sent.push(QueueEntry { queue: LaneIncarnation { lane, incarnation }, at: u64::MAX, item: None });
@@ -88,7 +127,9 @@ impl Pending {
             && self.cursors.is_empty()
             && self.items.is_empty()
             && self.windows.is_empty()
-            && self.slots.is_empty())
+            && self.slots.is_empty()
+            && self.parcels.is_empty()
+            && self.received.is_empty())
     }
 
     /// Checks whether there are changes that the journal cannot contain.
@@ -99,7 +140,8 @@ impl Pending {
 
     /// Returns the approximate size of the changes, in bytes.
     pub(crate) fn bytes(&self) -> usize {
-        self.items.iter().map(|(_, item)| item.body.len()).sum()
+        let parcels = self.parcels.iter().map(|(_, parcel)| parcel.body.len());
+        self.items.iter().map(|(_, item)| item.body.len()).chain(parcels).sum()
     }
 
     /// Drops the shared buffers, because item ids may be reused.

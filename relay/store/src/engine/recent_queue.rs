@@ -8,6 +8,7 @@
 
 use std::collections::VecDeque;
 use std::hash::Hash;
+use std::ops::Range;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
@@ -53,6 +54,8 @@ struct RecentQueue {
     /// Position from which on all items are here. `None` until the reader has reached the end in
     /// the database.
     from: Option<u64>,
+    /// Position from which a new reader finds its items in the database, until it reaches `from`.
+    stored_from: Option<u64>,
     items: VecDeque<(u64, Arc<SharedItem>)>,
     /// Bytes by which the reader is behind.
     bytes: usize,
@@ -174,7 +177,7 @@ impl<K: Hash + Eq> RecentQueues<K> {
             return None;
         }
         // The reader never asks again for items that it has passed.
-        recent.from = Some(from);
+        (recent.from, recent.stored_from) = (Some(from), None);
         recent.drop_before(from);
         let mut bytes = 0;
         let fitting = recent.items.iter().enumerate().take_while(|(index, (_, kept))| {
@@ -193,7 +196,10 @@ impl<K: Hash + Eq> RecentQueues<K> {
         inner.watches += 1;
         let watch = inner.watches;
         let all = Arc::clone(&inner.bytes);
-        inner.queues.insert(queue, RecentQueue { watch, from: None, items: VecDeque::new(), bytes: 0, all });
+        inner.queues.insert(
+            queue,
+            RecentQueue { watch, from: None, stored_from: None, items: VecDeque::new(), bytes: 0, all },
+        );
         Watch(watch)
     }
 
@@ -204,9 +210,9 @@ impl<K: Hash + Eq> RecentQueues<K> {
         }
     }
 
-    /// Adds the items that the database lacked at some moment after the watch began. `from` is the position of the first of them, or
-    /// of the next new item. The database has all items before it.
-    pub(crate) fn begin_at(&self, queue: &K, watch: Watch, from: u64, lacking: Vec<(u64, Bytes)>) {
+    /// Adds the items that the database lacked at some moment after the watch began. They follow the positions `stored`, which
+    /// the reader gets from the database.
+    pub(crate) fn begin_at(&self, queue: &K, watch: Watch, stored: Range<u64>, lacking: Vec<(u64, Bytes)>) {
         let mut inner = self.inner();
         let Inner { queues, bytes, .. } = &mut *inner;
         let Some(recent) = queues.get_mut(queue).filter(|recent| recent.watch == watch.0) else { return };
@@ -216,12 +222,16 @@ impl<K: Hash + Eq> RecentQueues<K> {
             bytes.fetch_add(ENTRY_SIZE, Ordering::Relaxed);
             recent.items.push_front((at, Arc::new(SharedItem::new(item, bytes))));
         }
-        recent.from = Some(from);
+        (recent.stored_from, recent.from) = (Some(stored.start), Some(stored.end));
     }
 
-    /// Checks whether memory contains the end of a queue.
-    pub(crate) fn has_end(&self, queue: &K) -> bool {
-        self.inner().queues.get(queue).is_some_and(|recent| recent.from.is_some())
+    /// Checks whether memory contains all that the database lacks from a position on.
+    pub(crate) fn continues_database(&self, queue: &K, from: u64) -> bool {
+        self.inner()
+            .queues
+            .get(queue)
+            .and_then(|recent| recent.stored_from)
+            .is_some_and(|start| from >= start)
     }
 
     /// Removes the reader of a queue.

@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use parking_lot::RwLock;
 use posthouse_relay_rules::room::Roster;
-use posthouse_spec::RoomId;
+use posthouse_spec::{Epoch, RoomId};
 
 use super::aged_map::AgedMap;
 use super::cache::RoomEntry;
@@ -13,11 +13,18 @@ use crate::maps::HashMap;
 
 /// The rosters of the cached rooms that are active. During a transaction they may be ahead of the database.
 #[derive(Debug, Clone, Default)]
-pub(crate) struct SharedRosters(Arc<RwLock<HashMap<RoomId, Arc<Roster>>>>);
+pub(crate) struct SharedRosters(Arc<RwLock<HashMap<RoomId, Current>>>);
+
+/// The epoch of a room, and its roster.
+type Current = (Epoch, Arc<Roster>);
 
 impl SharedRosters {
     pub(crate) fn find(&self, room: &RoomId) -> Option<Arc<Roster>> {
-        self.0.read().get(room).cloned()
+        self.0.read().get(room).map(|(_, roster)| Arc::clone(roster))
+    }
+
+    pub(crate) fn epoch(&self, room: &RoomId) -> Option<Epoch> {
+        self.0.read().get(room).map(|(epoch, _)| *epoch)
     }
 }
 
@@ -49,7 +56,7 @@ impl RoomCache {
 
     pub(crate) fn insert(&mut self, room: RoomId, entry: RoomEntry) {
         match entry.active {
-            true => self.rosters.0.write().insert(room, Arc::clone(&entry.roster)),
+            true => self.rosters.0.write().insert(room, (entry.epoch, Arc::clone(&entry.roster))),
             false => self.rosters.0.write().remove(&room),
         };
         self.entries.insert(room, entry);

@@ -23,13 +23,16 @@ use super::error::StoreError;
 use super::items::{ItemKind, NewItem};
 use super::journal::Journal;
 use super::pending::{Notifications, Pending, Savepoint};
-use super::query::Query;
+use super::query::{Connection, Query};
 use super::recent_queue::RecentQueues;
 use super::record::{CursorRow, DeviceRow, LaneRow, Record, delete_unreferenced, empty_mailboxes};
 use super::room_cache::SharedRosters;
 use super::unsettled::{MAX_BYTES, Unsettled};
 use crate::maps::HashMap;
 use crate::queues::slot_lanes::WaitingSlotLanes;
+use crate::shards::ends::OpenEnds;
+use crate::shards::lanes::ShardLanes;
+use crate::shards::layout::{Layout, Parts};
 use crate::types::{LaneId, LaneIncarnation};
 
 /// State that the writer shares with the [`Store`](crate::Store) handles.
@@ -42,13 +45,25 @@ pub(crate) struct SharedQueues {
     /// Acknowledgements of devices that the writer has not applied yet.
     pub(crate) acks: PendingAcks,
     pub(crate) rosters: SharedRosters,
+    pub(crate) layout: Layout,
+    pub(crate) shard_lanes: ShardLanes,
+    pub(crate) open_ends: OpenEnds,
 }
 
-impl Default for SharedQueues {
-    fn default() -> Self {
-        let (mailboxes, lanes) = (RecentQueues::for_mailboxes(), RecentQueues::for_lanes());
-        let (acks, rosters) = Default::default();
-        Self { mailboxes, lanes, has_unsettled: AtomicBool::new(false), acks, rosters }
+impl SharedQueues {
+    /// Reads the state from settled tables.
+    pub(crate) async fn load(conn: &mut Connection) -> Result<Self, StoreError> {
+        let layout = Layout::read(conn).await?;
+        Ok(Self {
+            mailboxes: RecentQueues::for_mailboxes(),
+            lanes: RecentQueues::for_lanes(),
+            has_unsettled: AtomicBool::new(false),
+            acks: PendingAcks::default(),
+            rosters: SharedRosters::default(),
+            layout,
+            shard_lanes: ShardLanes::load(conn, layout).await?,
+            open_ends: OpenEnds::load(conn).await?,
+        })
     }
 }
 
@@ -57,6 +72,9 @@ pub(crate) struct Tx {
     pub(crate) conn: Conn,
     pub(crate) journal: Journal,
     pub(crate) own: Domain,
+    pub(crate) layout: Layout,
+    /// The shards that must have the changes of the current job before it is answered.
+    pub(crate) must_confirm: Parts,
     pub(crate) quota: Quota,
     /// Limits the messages that wait for one other relay.
     pub(crate) outbox_quota: Quota,
@@ -151,6 +169,7 @@ impl Tx {
     /// afterwards. Returns whether the database or the journal file was written.
     pub(crate) async fn commit(&mut self, settles: bool) -> Result<bool, StoreError> {
         let end = self.journal.end();
+        self.seal_parcels();
         let slots_are_due = self.waiting_slot_lanes.due().is_some_and(|due| due <= Instant::now());
         if settles || slots_are_due || self.settle_requested || self.caches.are_full() {
             self.flush().await?;
@@ -193,11 +212,9 @@ impl Tx {
     pub(crate) async fn begin_savepoint(&mut self) -> Result<(), StoreError> {
         // The journal must contain the changes before the savepoint.
         self.conn.tx().await?;
+        self.seal_parcels();
         self.write_pending().await?;
-        let Notifications { delivered, sent, revoked, wakes, .. } = &self.notifications;
-        let (delivered, sent, revoked, wakes) = (delivered.len(), sent.len(), revoked.len(), wakes.len());
-        self.savepoint =
-            Savepoint { delivered, sent, revoked, wakes, next_generation: self.journal.next_generation() };
+        self.savepoint = self.notifications.savepoint(self.journal.next_generation());
         self.run("SAVEPOINT part", "begin a savepoint").await
     }
 
@@ -209,20 +226,17 @@ impl Tx {
         let next_item = self.caches.next_item;
         self.reset();
         self.caches.next_item = next_item;
-        let Savepoint { delivered, sent, revoked, wakes, next_generation } = self.savepoint;
-        self.notifications.delivered.truncate(delivered);
-        self.notifications.sent.truncate(sent);
-        self.notifications.revoked.truncate(revoked);
-        self.notifications.wakes.truncate(wakes);
+        self.notifications.roll_back_to(self.savepoint);
         self.run("ROLLBACK TO part", "roll back to a savepoint").await?;
         self.run("RELEASE part", "release a savepoint").await?;
-        self.journal.restore_generation(next_generation);
+        self.journal.restore_generation(self.savepoint.next_generation);
         self.journal.replay(self.conn.tx().await?).await
     }
 
     fn reset(&mut self) {
         self.caches = Caches::new(self.shared.rosters.clone());
         self.pending = Pending::default();
+        self.must_confirm = Parts::default();
         self.unsettled = Unsettled::default();
         for (who, through) in self.mailbox_acks.drain() {
             self.shared.acks.add(who, through);
@@ -312,7 +326,19 @@ impl Tx {
     /// Converts the pending changes to a record.
     fn take_record(&mut self) -> Record {
         let Self { pending, caches, .. } = self;
-        let Pending { items, mailbox, outbox, windows, slots, devices, lanes, cursors, .. } = pending;
+        let Pending {
+            items,
+            mailbox,
+            outbox,
+            windows,
+            slots,
+            devices,
+            lanes,
+            cursors,
+            parcels,
+            received,
+            ..
+        } = pending;
         let device = |who: &MailboxKey| caches.devices.get(who)?.as_ref().map(DeviceRow::from);
         let cursor = |(lane, touched)| {
             let next = *caches.cursors.get(&lane)?;
@@ -327,6 +353,8 @@ impl Tx {
             cursors: std::mem::take(cursors).into_iter().filter_map(cursor).collect(),
             windows: windows.take(),
             slots: std::mem::take(slots),
+            parcels: std::mem::take(parcels),
+            received: std::mem::take(received),
         }
     }
 
@@ -380,6 +408,7 @@ impl Tx {
             }
             record.lanes.extend(self.caches.lanes.get(&lane).map(LaneRow::from));
         }
+        self.settle_parcels(&mut record.parcels).await?;
         let conn = self.conn.tx().await?;
         record.write_rows(conn).await?;
         if unsettled.is_in_journal() { self.journal.start_generation(conn).await } else { Ok(()) }

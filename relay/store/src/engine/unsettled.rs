@@ -4,7 +4,7 @@
 //! when the writer settles the tables: after [`MAX_AGE`], when there are too many, and when a
 //! caller wants to read the tables.
 
-use std::collections::VecDeque;
+use std::collections::{BTreeMap, VecDeque};
 use std::time::{Duration, Instant};
 
 use bytes::Bytes;
@@ -15,6 +15,8 @@ use super::items::NewItem;
 use super::record::{CursorRow, Record, Windows};
 use super::unsettled_slots::{SlotNotice, UnsettledSlots};
 use crate::maps::{HashMap, HashSet};
+use crate::shards::lanes::{Parcel, ParcelSeq};
+use crate::shards::layout::Part;
 use crate::types::{IncomingLaneId, LaneId};
 
 /// Maximum time until a change is settled. Tests settle explicitly.
@@ -35,6 +37,8 @@ pub(crate) struct Unsettled {
     /// Devices whose state differs from their row.
     pub(crate) devices: HashSet<MailboxKey>,
     windows: Windows,
+    parcels: Vec<(Part, Parcel)>,
+    received: BTreeMap<Part, ParcelSeq>,
     pub(crate) slots: UnsettledSlots,
     /// Lanes whose state differs from their row.
     pub(crate) lanes: HashSet<LaneId>,
@@ -89,6 +93,8 @@ impl Unsettled {
             self.add_reference(item);
         }
         self.windows.extend(record.windows);
+        self.parcels.extend(record.parcels);
+        self.received.extend(record.received);
         for (row, notice) in record.slots.into_iter().zip(notices) {
             self.slots.add(row, notice);
         }
@@ -163,6 +169,8 @@ impl Unsettled {
             cursors: std::mem::take(&mut self.cursors).into_values().collect(),
             windows: self.windows.take(),
             slots: self.slots.take_rows(),
+            parcels: std::mem::take(&mut self.parcels),
+            received: std::mem::take(&mut self.received).into_iter().collect(),
             ..Record::default()
         }
     }

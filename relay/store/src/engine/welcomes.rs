@@ -32,18 +32,15 @@ pub(crate) struct WelcomeRow {
     pub(crate) bytes: u64,
 }
 
-impl SharedWelcome {
-    /// Stores it. The caller must write an item that refers to it, or call [`delete_unused`].
-    pub(crate) async fn store(&self, conn: &mut Connection) -> Result<WelcomeRow, StoreError> {
-        let body = self.to_cbor();
-        let bytes = body.len() as u64;
-        let text = "INSERT INTO welcomes (id, body) VALUES ((SELECT coalesce(max(id), 0) + 1 FROM welcomes), ?) \
-                    RETURNING id";
-        let rows =
-            Query::new(text).bind(body).fetch_all(conn).await.map_err(StoreError::sql("store a Welcome"))?;
-        let row = rows.first().ok_or_else(|| StoreError::damaged("a Welcome without an id"))?;
-        Ok(WelcomeRow { id: row.row_id(0)?, bytes })
-    }
+/// Stores an encoded [`SharedWelcome`]. The caller must write an item that refers to it, or call [`delete_unused`].
+pub(crate) async fn store(conn: &mut Connection, body: Vec<u8>) -> Result<WelcomeRow, StoreError> {
+    let bytes = body.len() as u64;
+    let text = "INSERT INTO welcomes (id, body) VALUES ((SELECT coalesce(max(id), 0) + 1 FROM welcomes), ?) \
+                RETURNING id";
+    let rows =
+        Query::new(text).bind(body).fetch_all(conn).await.map_err(StoreError::sql("store a Welcome"))?;
+    let row = rows.first().ok_or_else(|| StoreError::damaged("a Welcome without an id"))?;
+    Ok(WelcomeRow { id: row.row_id(0)?, bytes })
 }
 
 /// Encodes an invitation without its shared part.

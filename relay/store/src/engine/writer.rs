@@ -4,6 +4,8 @@
 //! queue](super::fair_queue), for a short time in each transaction.
 
 use std::pin::Pin;
+use std::sync::Arc;
+use std::sync::atomic::Ordering;
 use std::task::{Context, Poll, ready};
 use std::time::{Duration, Instant};
 
@@ -18,6 +20,8 @@ use super::fair_queue::FairQueue;
 use super::pace::Pace;
 use super::pending::Notifications;
 use super::tx::Tx;
+use crate::shards::lanes::SHARD_PATIENCE;
+use crate::shards::layout::Parts;
 use crate::types::StoreCallbacks;
 
 /// Metric: number of jobs in a transaction of the store.
@@ -37,6 +41,8 @@ const ACK_PAUSE: Duration = Duration::from_millis(25);
 /// Pause after a rollback until lost acknowledgements are applied again.
 const RETRY_PAUSE: Duration = Duration::from_secs(1);
 
+/// Maximum time that an answer waits for shards. A shard that has not confirmed by then accepts nothing until it has caught up.
+const CONFIRM_TIMEOUT: Duration = SHARD_PATIENCE.saturating_add(Duration::from_secs(1));
 /// Maximum time of a transaction over a network.
 const REMOTE_TIMEOUT: Duration = Duration::from_secs(60);
 
@@ -54,6 +60,8 @@ pub(crate) trait Job: Send {
     /// Whether the job runs in a savepoint, so that it can fail alone. Frequent jobs avoid this
     /// cost.
     fn isolated(&self) -> bool;
+    /// The shards that must have the job's changes before it is answered.
+    fn must_confirm(&self) -> Parts;
     /// Sends the result to the caller, when the result of the transaction is known.
     fn answer(self: Box<Self>, transaction: &Result<(), StoreError>);
 }
@@ -63,6 +71,7 @@ struct ClosureJob<T> {
     needs: Needs,
     run: Option<Run<T>>,
     isolated: bool,
+    must_confirm: Parts,
     result: Option<Result<T, StoreError>>,
     caller: oneshot::Sender<Result<T, StoreError>>,
 }
@@ -73,6 +82,9 @@ impl<T: Send> Job for ClosureJob<T> {
             let Some(run) = self.run.take() else { return Ok(()) };
             let result = run(tx).await;
             let outcome = result.as_ref().map(drop).map_err(Clone::clone);
+            if outcome.is_ok() {
+                self.must_confirm = std::mem::take(&mut tx.must_confirm);
+            }
             self.result = Some(result);
             outcome
         })
@@ -88,6 +100,10 @@ impl<T: Send> Job for ClosureJob<T> {
 
     fn isolated(&self) -> bool {
         self.isolated
+    }
+
+    fn must_confirm(&self) -> Parts {
+        self.must_confirm
     }
 
     fn answer(self: Box<Self>, transaction: &Result<(), StoreError>) {
@@ -110,7 +126,15 @@ pub(crate) fn job<T: Send + 'static>(
     run: Run<T>,
 ) -> (Box<dyn Job>, Durable<T>) {
     let (caller, answer) = oneshot::channel();
-    let job = ClosureJob { weight, needs, run: Some(run), isolated, result: None, caller };
+    let job = ClosureJob {
+        weight,
+        needs,
+        run: Some(run),
+        isolated,
+        must_confirm: Parts::default(),
+        result: None,
+        caller,
+    };
     (Box::new(job), Durable { sending: None, answer })
 }
 
@@ -220,6 +244,10 @@ impl Writer {
     /// Waits for work and collects the waiting jobs: this relay's own in the batch, the others in
     /// the fair queue. The batch stays empty if only the tables must be settled.
     async fn collect_jobs(&mut self, batch: &mut Vec<Box<dyn Job>>) -> NextStep {
+        if self.tx.shared.shard_lanes.has_new_acks.swap(false, Ordering::AcqRel) {
+            // The parcels may have rows.
+            self.tx.unsettled.mark_changed();
+        }
         let next_peer_job = self.peer_queue.poll_timeout(Instant::now());
         let deadlines = [next_peer_job, self.tx.settle_due(), self.acks_due(), self.slot_jobs.due];
         let latest = deadlines.into_iter().flatten().min();
@@ -355,8 +383,25 @@ impl Writer {
         // First, because a device that connects relies on what its job has announced.
         self.notify(notifications);
         for job in batch.drain(..).chain(peer_jobs.into_iter().map(|job| job.job)) {
-            job.answer(&outcome);
+            if outcome.is_err() || job.must_confirm().is_empty() {
+                job.answer(&outcome);
+            } else {
+                self.answer_when_confirmed(job);
+            }
         }
+    }
+
+    fn answer_when_confirmed(&self, job: Box<dyn Job>) {
+        let shared = Arc::clone(&self.tx.shared);
+        tokio::spawn(async move {
+            let confirmed = shared.shard_lanes.until_acknowledged(job.must_confirm());
+            if tokio::time::timeout(CONFIRM_TIMEOUT, confirmed).await.is_err() {
+                tracing::warn!(
+                    "a shard has not confirmed a change; it accepts nothing until it has that change"
+                );
+            }
+            job.answer(&Ok(()));
+        });
     }
 
     /// Runs a transaction over a network. If its result is unknown, the connection is given up, and with it the store:
@@ -445,6 +490,11 @@ impl Writer {
     fn notify(&self, notifications: Notifications) {
         self.tx.shared.mailboxes.extend(notifications.delivered);
         self.tx.shared.lanes.extend(notifications.sent);
+        self.tx.shared.shard_lanes.publish(notifications.parcels, &notifications.received);
+        self.tx.shared.open_ends.extend(notifications.open_ends);
+        for device in notifications.barred {
+            (self.hooks.barred)(device);
+        }
         for device in notifications.revoked {
             (self.hooks.revoked)(device);
         }

@@ -315,6 +315,7 @@ impl Tx {
                             restore.bind(account.as_bytes().as_slice()).bind(DEACTIVATED),
                         )
                         .await?;
+                        self.copy_account(&account).await?;
                     }
                 }
             }

@@ -1,5 +1,6 @@
 //! The address of a database in PostgreSQL, and connections to its primary server.
 
+use std::collections::BTreeMap;
 use std::fmt;
 use std::sync::Arc;
 use std::time::Duration;
@@ -45,6 +46,10 @@ pub struct Postgres {
     /// Whether the URL names an authority or asks for a check of the certificate, but not of the name in it.
     pub(super) verifies_in_part: bool,
     secret: Arc<Zeroizing<[u8; 32]>>,
+    /// Further servers for shards, by their names in the configuration.
+    others: Arc<BTreeMap<String, Self>>,
+    /// Whether this is the schema of a shard.
+    pub(super) is_shard: bool,
 }
 
 impl fmt::Display for Postgres {
@@ -103,6 +108,34 @@ impl Postgres {
             schema,
             verifies_in_part,
             secret: Arc::new(Zeroizing::new(sha256(secret.as_bytes()))),
+            others: Arc::default(),
+            is_shard: false,
+        })
+    }
+
+    /// Names further servers, on which shards may be.
+    #[must_use]
+    pub fn with_servers(self, servers: BTreeMap<String, Self>) -> Self {
+        Self { others: Arc::new(servers), ..self }
+    }
+
+    /// Returns the database of a shard: a schema on a named server, or on this one.
+    pub(super) fn shard(&self, server: Option<&str>, schema: &str) -> Result<Self, StoreError> {
+        let missing = |name| {
+            StoreError::Unusable(format!(
+                "a shard is on the server `{name}`: add its URL to `[store.servers]`"
+            ))
+        };
+        let host = server.map_or(Ok(self), |name| self.others.get(name).ok_or_else(|| missing(name)))?;
+        // The last value of a setting counts.
+        let servers =
+            host.servers.iter().map(|server| server.clone().options([("search_path", schema)])).collect();
+        Ok(Self {
+            servers,
+            schema: Some(schema.to_owned()),
+            others: Arc::default(),
+            is_shard: true,
+            ..host.clone()
         })
     }
 

@@ -64,7 +64,16 @@ impl Candidate {
     /// There is no primary, or the database belongs to another domain.
     pub async fn connect(database: &Postgres, domain: &Domain, node: &str) -> Result<Self, StoreError> {
         let (mut conn, server) = database.primary().await?;
-        let created = timeout(LONG_TIMEOUT, schema::create(&mut conn, database, domain)).await;
+        let create = async {
+            if database.is_shard && !schema::exists(&mut conn).await? {
+                let why = format!(
+                    "{database} lacks a shard of this store: correct its URL, or restore the relay from a backup"
+                );
+                return Err(StoreError::Unusable(why));
+            }
+            schema::create(&mut conn, database, domain).await
+        };
+        let created = timeout(LONG_TIMEOUT, create).await;
         created.map_err(|_| StoreError::silent("create the tables"))??;
         let mut candidate = Self {
             conn,
@@ -188,6 +197,16 @@ impl Candidate {
                     AND n.node <> ?2 AND n.seen > l.until - 2 * ?1 * interval '1 second' LIMIT 1";
         let query = Query::new(text).bind(LEASE_SECONDS).bind(&self.node);
         Ok(self.ask("read the lease", query).await?.is_some())
+    }
+
+    /// Returns the names of the nodes that run.
+    ///
+    /// # Errors
+    /// The database fails.
+    pub async fn running_nodes(&mut self) -> Result<Vec<String>, StoreError> {
+        let text = format!("SELECT coalesce(string_agg(node, ' '), '') FROM nodes WHERE {RUNNING}");
+        let row = self.ask("list the nodes", Query::new(sqlx::AssertSqlSafe(text))).await?;
+        row.map_or(Ok(Vec::new()), |row| Ok(row.text(0)?.split_whitespace().map(str::to_owned).collect()))
     }
 
     /// Records for the operator that this node runs with these shared settings, or with `None` that it does no more.

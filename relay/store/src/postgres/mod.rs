@@ -9,6 +9,7 @@ pub(crate) mod health;
 pub(crate) mod key_files;
 pub(crate) mod lease;
 pub(crate) mod schema;
+pub(crate) mod shards;
 pub(crate) mod store_keys;
 pub(crate) mod tables;
 pub(crate) mod takeover;

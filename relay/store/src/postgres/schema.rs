@@ -24,6 +24,7 @@ const MIGRATIONS: &[(i64, &str)] = &[
     (36, include_str!("../../../migrations/postgres/0036_peer_versions.sql")),
     (37, include_str!("../../../migrations/postgres/0037_settled_slots.sql")),
     (38, include_str!("../../../migrations/postgres/0038_created_rooms.sql")),
+    (39, include_str!("../../../migrations/postgres/0039_shards.sql")),
 ];
 /// The latest migration that this program knows.
 pub(crate) const VERSION: i64 = MIGRATIONS[MIGRATIONS.len() - 1].0;

@@ -10,9 +10,12 @@ use crate::engine::error::StoreError;
 use crate::engine::journal::Journal;
 use crate::engine::open::{Opened, take_over_queues};
 use crate::engine::query::{Connection, Query, Readers};
+use crate::engine::tx::SharedQueues;
 
 /// Maximum number of connections for reading.
 const READERS: u32 = 8;
+/// The same for a shard, of which one server may have many.
+const SHARD_READERS: u32 = 4;
 /// Name of the writer's connection at the server.
 const WRITER: &str = "posthouse-relay writer";
 
@@ -34,12 +37,21 @@ pub(crate) async fn open(lease: &Lease) -> Result<Opened, StoreError> {
     schema::migrate(&mut writer).await?;
     let generation = take_over_queues(&mut writer, generation, &[]).await?;
     let mark_key = store_keys::take_over(&mut writer, lease.database()).await?;
+    let shared = SharedQueues::load(&mut writer).await?;
     commit(&mut writer).await?;
-    let pool = PgPoolOptions::new().max_connections(READERS).test_before_acquire(false);
+    let readers = if lease.database().is_shard { SHARD_READERS } else { READERS };
+    let pool = PgPoolOptions::new().max_connections(readers).test_before_acquire(false);
     let pool =
         pool.connect_lazy_with(lease.server.clone().options([("default_transaction_read_only", "on")]));
     let readers = Readers::Postgres(pool, lease.lost().clone());
-    Ok(Opened { writer, readers, fence: lease.term, mark_key, journal: Journal::new(None, generation) })
+    Ok(Opened {
+        writer,
+        readers,
+        fence: lease.term,
+        mark_key,
+        journal: Journal::new(None, generation),
+        shared,
+    })
 }
 
 /// Ends the transaction of an owner that stands still in the middle of it. It would keep the fence locked.

@@ -16,9 +16,11 @@ use posthouse_spec::{AccountId, Cbor as _, DeviceId, Domain, Epoch, Millis, Numb
 use super::inbound::PlaceOutcome;
 use crate::engine::columns::sql;
 use crate::engine::error::StoreError;
-use crate::engine::items::{ItemKind, Submitter};
+use crate::engine::items::{ItemKind, NewItem, Submitter};
 use crate::engine::query::Query;
 use crate::engine::tx::Tx;
+use crate::shards::changes::Change;
+use crate::shards::layout::Part;
 
 impl Tx {
     /// Returns the encrypted mark of a local device's message.
@@ -41,6 +43,10 @@ impl Tx {
         let report = UndeliveredItem { room, mark, what, detail: Text::clipped(detail) };
         let body = Item::Undelivered(report).to_cbor().into();
         let item = self.local_item(now, ItemKind::Lane, room, Epoch(0), body);
+        if self.layout.is_shard() {
+            self.tell(Part::OWNER, Change::Outgoing { item, relays: vec![origin.clone()], sender: None });
+            return Ok(());
+        }
         let id = self.add_item(item);
         self.send(origin, LaneClass::Messages, id).await
     }
@@ -95,19 +101,25 @@ impl Tx {
         failure: Failure,
         detail: &str,
     ) -> Result<(), StoreError> {
-        let row = Query::new("SELECT account, device FROM devices WHERE id = ?")
-            .bind(submitter.device)
-            .fetch_optional(self.conn.tx().await?)
-            .await
-            .map_err(StoreError::sql("find the sender of a message"))?;
-        let Some(row) = row else { return Ok(()) };
+        let notice =
+            NoticeDelivery { room, number: submitter.number, relay, failure, detail: Text::clipped(detail) };
+        let item = self.encoded_delivery(now, room, Delivery::Notice(notice).to_cbor().into());
+        self.deliver_to_row(submitter.device, item).await
+    }
+
+    /// Delivers an item to the local device with this row.
+    pub(crate) async fn deliver_to_row(&mut self, device: i64, item: NewItem) -> Result<(), StoreError> {
+        let query = Query::new("SELECT account, device FROM devices WHERE id = ?").bind(device);
+        let Some(row) = self.rows("find the sender of a message", query).await?.pop() else {
+            if self.layout.is_shard() {
+                self.tell(Part::OWNER, Change::Notice { device, item });
+            }
+            return Ok(());
+        };
         let who = MailboxKey {
             account: row.fixed(0, AccountId::from_slice)?,
             device: row.fixed(1, DeviceId::from_slice)?,
         };
-        let notice =
-            NoticeDelivery { room, number: submitter.number, relay, failure, detail: Text::clipped(detail) };
-        let item = self.encoded_delivery(now, room, Delivery::Notice(notice).to_cbor().into());
         self.deliver_all(vec![who], item).await
     }
 }

@@ -89,7 +89,9 @@ impl Store {
             while self.write(move |tx| Box::pin(async move { tx.expire_notices(before).await })).await? > 0 {}
             self.write(move |tx| Box::pin(async move { tx.expire_leftovers(now, before).await })).await?;
             self.expire_slots(before).await?;
-            self.expire_moves(now).await?;
+            if !self.layout().is_shard() {
+                self.expire_moves(now).await?;
+            }
             self.checkpoint().await;
             Ok(swept)
         })

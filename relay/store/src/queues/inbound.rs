@@ -272,7 +272,7 @@ impl Tx {
     }
 
     /// Returns those of `mailboxes` that exist and receive the messages of the room.
-    async fn recipients(
+    pub(crate) async fn recipients(
         &mut self,
         room: RoomId,
         mut mailboxes: Vec<MailboxKey>,

@@ -45,7 +45,7 @@ impl Store {
             // With the end in memory, a device that has received everything needs no database read, and no device needs settled tables.
             let ends_in_memory = end.as_ref().is_some_and(|end| !end.items.is_empty());
             if let Some(MailboxEnd { from, items }) = end {
-                mailboxes.begin_at(&who, watch, from.0, items);
+                mailboxes.begin_at(&who, watch, acked.next().0..from.0, items);
             }
             if acked != head
                 && !ends_in_memory
@@ -111,7 +111,7 @@ impl Store {
         position: fn(&T) -> MailboxSeq,
     ) -> Result<Vec<T>, StoreError> {
         let mailboxes = &self.shared().mailboxes;
-        if mailboxes.has_end(&who) {
+        if mailboxes.continues_database(&who, after.next().0) {
             let (found, _) = read().await?;
             // Otherwise items have expired, and the reader would not reach the position at which memory begins.
             if !found.is_empty() {

@@ -95,10 +95,19 @@ const EXPIRED_SLOTS: Batch = Batch {
 };
 
 /// The local device that writes a slot.
-#[derive(Clone, Copy)]
-struct LocalWriter {
-    who: MailboxKey,
-    device: i64,
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) struct LocalWriter {
+    pub(crate) who: MailboxKey,
+    pub(crate) device: i64,
+}
+
+/// What has become of a slot's new content.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Placed {
+    Written,
+    /// The slot has this version or a later one.
+    Known,
+    Dropped,
 }
 
 fn slot_entry(row: &Row) -> Result<SlotEntry, StoreError> {
@@ -221,40 +230,61 @@ fn push(row: &Row) -> Result<SlotPush, StoreError> {
 impl Tx {
     async fn put_slot(&mut self, now: Millis, who: &MailboxKey, slot: SlotItem) -> Result<bool, StoreError> {
         let Some(device) = self.device(who).await?.map(|entry| entry.id) else { return Ok(false) };
-        let own = self.own.clone();
-        let Some(roster) = self.slot_roster(&slot).await?.filter(|roster| roster.has(who, &own)) else {
-            return Ok(false);
-        };
-        let all = self.slots_of(slot.room).await?;
-        let local = || all.iter().filter(|held| held.kind == slot.kind && held.origin == own);
-        let mine = local().find(|held| held.device == Some(device));
-        // A device cannot take over another one's tag. A new tag of the same device starts with new
-        // versions.
-        let taken = local().any(|held| held.tag == slot.tag && held.device != Some(device));
-        let older = mine.is_some_and(|held| held.tag == slot.tag && held.version >= slot.version);
-        if taken || older {
-            return Ok(older);
+        let (own, writer) = (self.own.clone(), Some(LocalWriter { who: *who, device }));
+        let placed = self.place_slot(now, &own, writer, slot.clone()).await?;
+        if placed == Placed::Written
+            && let Some(roster) = self.slot_roster(&slot).await?
+        {
+            self.share_slot(&roster, &own, writer, &slot);
         }
-        let before = mine.map(|held| held.id);
-        self.write_slot(now, &roster, &own, Some(LocalWriter { who: *who, device }), before, slot).await?;
-        Ok(true)
+        Ok(placed != Placed::Dropped)
     }
 
     async fn receive_slot(&mut self, now: Millis, origin: &Domain, slot: SlotItem) -> Result<(), StoreError> {
-        let Some(roster) = self.slot_roster(&slot).await? else { return Ok(()) };
-        let devices = roster.entries().filter(|entry| entry.home == *origin).count();
-        if devices == 0 || *origin == self.own {
+        if *origin == self.own {
             return Ok(());
         }
+        if !self.layout.owns_shards() {
+            return self.place_slot(now, origin, None, slot).await.map(drop);
+        }
+        if let Some(roster) = self.slot_roster(&slot).await?.filter(|roster| roster.has_relay(origin)) {
+            self.share_slot(&roster, origin, None, &slot);
+        }
+        Ok(())
+    }
+
+    /// Stores the content of a slot in this part, if it is new and its room has a place for it.
+    pub(crate) async fn place_slot(
+        &mut self,
+        now: Millis,
+        origin: &Domain,
+        writer: Option<LocalWriter>,
+        slot: SlotItem,
+    ) -> Result<Placed, StoreError> {
+        let Some(roster) = self.slot_roster(&slot).await? else { return Ok(Placed::Dropped) };
         let all = self.slots_of(slot.room).await?;
-        let theirs = || all.iter().filter(|held| held.kind == slot.kind && held.origin == *origin);
-        let before = match theirs().find(|held| held.tag == slot.tag) {
-            Some(held) if held.version >= slot.version => return Ok(()),
-            Some(held) => Some(held.id),
-            None if theirs().count() < devices => None,
-            None => theirs().min_by_key(|held| held.change).map(|held| held.id),
+        let of_origin = || all.iter().filter(|held| held.kind == slot.kind && held.origin == *origin);
+        let (tagged, device) =
+            (of_origin().find(|held| held.tag == slot.tag), writer.map(|writer| writer.device));
+        let before = match (tagged, writer) {
+            (_, Some(writer)) if !roster.has(&writer.who, origin) => return Ok(Placed::Dropped),
+            (_, None) if !roster.has_relay(origin) => return Ok(Placed::Dropped),
+            // A device cannot take over another one's tag.
+            (Some(held), _) if held.device != device => return Ok(Placed::Dropped),
+            (Some(held), _) if held.version >= slot.version => return Ok(Placed::Known),
+            (Some(held), _) => Some(held),
+            // A new tag of the same device starts with new versions.
+            (None, Some(_)) => of_origin().find(|held| held.device == device),
+            (None, None)
+                if of_origin().count() < roster.entries().filter(|entry| entry.home == *origin).count() =>
+            {
+                None
+            }
+            (None, None) => of_origin().min_by_key(|held| held.change),
         };
-        self.write_slot(now, &roster, origin, None, before, slot).await
+        let before = before.map(|held| held.id);
+        self.write_slot(now, &roster, origin, writer, before, slot).await?;
+        Ok(Placed::Written)
     }
 
     /// Returns the roster of the slot's room, if the room uses slots.
@@ -315,7 +345,11 @@ impl Tx {
         all.retain(|held| held.id != id);
         all.push(SlotEntry { id, device, origin: origin.clone(), kind, tag, version, change });
 
-        let peers = if writer.is_some() { roster.other_relays(&self.own) } else { Vec::new() };
+        let peers = if writer.is_some() && !self.layout.is_shard() {
+            roster.other_relays(&self.own)
+        } else {
+            Vec::new()
+        };
         if !peers.is_empty() {
             self.waiting_slot_lanes.add(&peers, Instant::now());
         }
@@ -337,6 +371,7 @@ impl Tx {
         epoch: Epoch,
     ) -> Result<Vec<MailboxKey>, StoreError> {
         let mut readers = roster.mailboxes(&self.own);
+        readers.retain(|who| self.layout.has(&who.account));
         if self.room(room).await?.is_some_and(|entry| epoch < entry.epoch) {
             let then = Box::pin(self.roster_of(room, epoch)).await?;
             readers.retain(|who| then.has(who, &self.own));
@@ -396,19 +431,20 @@ impl Tx {
             .await?;
         let relays: BTreeSet<&Domain> = remote.iter().map(|gone| &gone.home).collect();
         for relay in relays {
-            // For another relay it is unknown which slots belong to a device. Delete the ones that
-            // were unchanged for the longest time.
-            let text = "DELETE FROM slots WHERE id IN (SELECT id FROM (SELECT id, row_number() OVER \
-                 (PARTITION BY kind ORDER BY change DESC) AS place FROM slots \
-                 WHERE room = ?1 AND origin = ?2) AS ranked \
-                 WHERE place > (SELECT count(*) FROM members \
-                 WHERE room = ?1 AND home = ?2 AND to_epoch IS NULL))";
-            bind_room(Query::new(text))
-                .bind(relay.as_str())
-                .execute(self.conn.tx().await?)
-                .await
-                .map_err(StoreError::sql(doing))?;
+            self.trim_slots_of(room, relay).await?;
         }
         Ok(())
+    }
+
+    /// Leaves another relay as many slots as it has devices in a room. It is unknown which slots belong to a device, so those go
+    /// that were unchanged for the longest time.
+    pub(crate) async fn trim_slots_of(&mut self, room: RoomId, relay: &Domain) -> Result<(), StoreError> {
+        let query = Query::new(
+            "DELETE FROM slots WHERE id IN (SELECT id FROM (SELECT id, row_number() OVER \
+             (PARTITION BY kind ORDER BY change DESC) AS place FROM slots WHERE room = ?1 AND origin = ?2) AS ranked \
+             WHERE place > (SELECT count(*) FROM members WHERE room = ?1 AND home = ?2 AND to_epoch IS NULL))",
+        );
+        let query = query.bind(room.as_bytes().as_slice()).bind(relay.as_str());
+        self.rows(SLOTS_OF_DEVICES.doing, query).await.map(drop)
     }
 }

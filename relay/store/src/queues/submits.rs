@@ -6,13 +6,15 @@ use posthouse_spec::client::Refusal;
 use posthouse_spec::client::delivery::Failure;
 use posthouse_spec::client::socket::Submit;
 use posthouse_spec::envelope::LaneClass;
-use posthouse_spec::{AccountId, Domain, Millis};
+use posthouse_spec::{AccountId, Domain, Millis, RoomId};
 
 use crate::engine::cache::{Needs, RoomEntry};
 use crate::engine::error::StoreError;
 use crate::engine::items::{ItemKind, NewItem, Submitter};
 use crate::engine::tx::Tx;
 use crate::handle::Store;
+use crate::shards::changes::Change;
+use crate::shards::layout::Part;
 use crate::types::{LaneId, SubmitOutcome};
 
 /// Maximum body size, in bytes, of a device that may not write in a room. Its client still sends
@@ -114,7 +116,9 @@ impl Tx {
         let hub = room.hub.clone();
         let submitter = Submitter { device: id, number: submit.number };
         let (room, stays) = (submit.room, plan.relays.is_empty());
-        let mark = if plan.relays.is_empty() { None } else { self.message_mark(&submit.room, submitter) };
+        // Only the owner has the key for marks.
+        let mark =
+            if stays || self.layout.is_shard() { None } else { self.message_mark(&submit.room, submitter) };
         let item = NewItem {
             kind: ItemKind::Message,
             room: submit.room,
@@ -148,12 +152,13 @@ impl Tx {
     async fn fan_out(
         &mut self,
         now: Millis,
-        plan: FanOut,
+        mut plan: FanOut,
         item: NewItem,
         submitter: Submitter,
         sender: &AccountId,
     ) -> Result<bool, StoreError> {
         let (room, bytes) = (item.room, item.body.len() as u64);
+        let elsewhere = self.split_off_elsewhere(&mut plan, bytes);
         let local = self.existing(plan.local).await?;
         let mut open = Vec::with_capacity(local.len());
         for who in &local {
@@ -161,24 +166,34 @@ impl Tx {
                 open.push(*who);
             }
         }
-        let full = local.len() - open.len();
-        let (relays, behind) = self.split_by_quota(plan.relays, sender, bytes).await?;
-        if open.is_empty() && relays.is_empty() {
+        let full = local.len() - open.len() + elsewhere.full_shards;
+        let (relays, mut behind) = self.split_by_quota(plan.relays, sender, bytes).await?;
+        behind.extend_from_slice(&elsewhere.behind);
+        if open.is_empty() && relays.is_empty() && !elsewhere.takes_it() {
             return Ok(full == 0 && behind.is_empty());
         }
-        // One's own devices do not wake each other.
-        self.wake_for(open.iter().filter(|who| who.account != *sender), &item, Some(*sender));
-        let id = self.add_item(item);
-        for who in &open {
-            self.deliver(who, id, room, bytes).await?;
+        if elsewhere.takes_it() {
+            let sender = Some(*sender);
+            self.tell_all(elsewhere.shards, Change::Deliver { item: item.clone(), to: None, sender });
+            if !elsewhere.relays.is_empty() {
+                self.tell(
+                    Part::OWNER,
+                    Change::Outgoing { item: item.clone(), relays: elsewhere.relays, sender },
+                );
+            }
         }
-        for relay in &relays {
-            self.send(relay, LaneClass::Messages, id).await?;
+        if !(open.is_empty() && relays.is_empty()) {
+            // One's own devices do not wake each other.
+            self.wake_for(open.iter().filter(|who| who.account != *sender), &item, Some(*sender));
+            let id = self.add_item(item);
+            for who in &open {
+                self.deliver(who, id, room, bytes).await?;
+            }
+            for relay in &relays {
+                self.send(relay, LaneClass::Messages, id).await?;
+            }
         }
-        for relay in behind {
-            let why = "too many messages are already queued for that relay: send it again later";
-            self.notify_sender(now, submitter, room, relay, Failure::Quota, why).await?;
-        }
+        self.notify_of_full_lanes(now, submitter, room, behind).await?;
         if full > 0 {
             let own = self.own.clone();
             let why = format!("full mailboxes at this relay: {full}");
@@ -189,8 +204,23 @@ impl Tx {
 }
 
 impl Tx {
+    /// Tells a sender that relays do not get a message, because too much waits for them.
+    pub(crate) async fn notify_of_full_lanes(
+        &mut self,
+        now: Millis,
+        submitter: Submitter,
+        room: RoomId,
+        relays: Vec<Domain>,
+    ) -> Result<(), StoreError> {
+        for relay in relays {
+            let why = "too many messages are already queued for that relay: send it again later";
+            self.notify_sender(now, submitter, room, relay, Failure::Quota, why).await?;
+        }
+        Ok(())
+    }
+
     /// Splits relays into those that accept another message, and those for which too much waits.
-    async fn split_by_quota(
+    pub(crate) async fn split_by_quota(
         &mut self,
         relays: Vec<Domain>,
         sender: &AccountId,

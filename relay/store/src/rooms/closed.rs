@@ -17,7 +17,9 @@ impl Store {
         self.write(move |tx| {
             Box::pin(async move {
                 tx.caches.rooms.remove(&room);
-                tx.rows("close a room", query).await.map(drop)
+                tx.rows("close a room", query).await?;
+                tx.must_confirm = tx.copy_room(room).await?;
+                Ok(())
             })
         })
         .await

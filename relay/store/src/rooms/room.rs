@@ -343,7 +343,8 @@ impl Tx {
         for (room, mut entry) in entries {
             entry.muted =
                 possible_blocks(&entry, &self.own).intersection(&blocks).map(|(by, _)| *by).collect();
-            devices.extend(entry.roster.mailboxes(&self.own));
+            devices
+                .extend(entry.roster.mailboxes(&self.own).into_iter().filter(|who| self.knows(&who.account)));
             self.caches.rooms.insert(room, entry);
         }
         Ok(devices)
@@ -397,6 +398,7 @@ impl Tx {
         if let Some(founder) = founder {
             self.count_created_room(&founder).await?;
         }
+        self.copy_room(state.room).await?;
         Ok(CreateRoomOutcome::Founded)
     }
 
@@ -432,6 +434,7 @@ impl Tx {
         self.add_members(state.room, state.epoch, state.roster.entries()).await?;
         self.write_snapshot(state).await?;
         self.caches.rooms.remove(&state.room);
+        self.copy_room(state.room).await?;
         let without = self.invite(now, invitation).await?;
         self.release_deferred(now, state.room, state.epoch).await?;
         Ok(StepOutcome::Done { without })
@@ -500,6 +503,7 @@ impl Tx {
             self.write_group_info(state, group_info).await?;
         }
         self.caches.rooms.remove(&room);
+        self.copy_room(room).await?;
         self.send_decision(now, advance, &old).await?;
         let without = match &advance.invitation {
             Some(invitation) => self.invite(now, invitation).await?,
@@ -533,8 +537,8 @@ impl Tx {
         Ok(())
     }
 
-    /// Announces that this relay sends nothing more in an epoch. This item follows its last
-    /// message, because from this transaction on it accepts none of that epoch.
+    /// Ends an epoch. Without shards its end can be announced at once, because from this transaction on the relay accepts no
+    /// message of that epoch.
     async fn end_epoch(
         &mut self,
         now: Millis,
@@ -548,6 +552,21 @@ impl Tx {
             // for its announcement.
             return Ok(());
         }
+        if self.layout.owns_shards() {
+            return self.open_end(room, epoch, hub, self.parts_of(old)).await;
+        }
+        self.announce_end(now, room, epoch, hub, old).await
+    }
+
+    /// Announces that this relay sends nothing more in an epoch. This item must follow its last message.
+    pub(crate) async fn announce_end(
+        &mut self,
+        now: Millis,
+        room: RoomId,
+        epoch: Epoch,
+        hub: &Domain,
+        old: &Roster,
+    ) -> Result<(), StoreError> {
         let mut item = self.local_item(now, ItemKind::EpochEnd, room, epoch, Bytes::new());
         item.hub = hub.clone();
         let (local, others) = (old.mailboxes(&self.own), old.other_relays(&self.own));
@@ -566,7 +585,10 @@ impl Tx {
         if let Some(entry) = self.room(item.room).await? {
             mailboxes.retain(|who| !entry.excluded.contains(who));
         }
-        let mailboxes = self.existing(mailboxes).await?;
+        let mut mailboxes = self.existing(mailboxes).await?;
+        if self.layout.owns_shards() {
+            self.deliver_at_shards(std::mem::take(&mut mailboxes), &item).await?;
+        }
         if mailboxes.is_empty() && relays.is_empty() {
             return Ok(());
         }
@@ -631,6 +653,7 @@ impl Tx {
         self.remove_members(room, epoch, change.left.iter().collect()).await?;
         self.add_members(room, epoch, change.joined.iter()).await?;
         self.caches.rooms.remove(&room);
+        self.copy_room(room).await?;
         Ok(true)
     }
 

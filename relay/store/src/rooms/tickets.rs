@@ -19,7 +19,6 @@ use crate::engine::items::NewItem;
 use crate::engine::query::{Connection, Query};
 use crate::engine::tx::Tx;
 use crate::engine::welcomes::{self, SharedWelcome, WelcomeRow};
-use crate::types::WakeEvent;
 
 /// A Welcome that is delivered after the decision to which it belongs.
 #[derive(Debug, Clone)]
@@ -155,8 +154,7 @@ impl Tx {
                 && continues.is_some_and(|continues| continues.room == room)
                 && self.may_continue(claimant, previous, room).await?
             {
-                let devices = devices.clone();
-                self.notifications.wakes.push(WakeEvent::Continued { devices, previous, successor: room });
+                self.report_continued(devices.clone(), previous, room);
             }
             // Only a new group is news. A direct room may replace another one, and its first text wakes anyway.
             let is_direct =
@@ -174,6 +172,7 @@ impl Tx {
             }
         }
         if let Some(shared) = shared {
+            self.pending.open_invites.clear();
             // All invitations may have been withheld, or be for revoked devices.
             self.flush().await?;
             welcomes::delete_unused(self.conn.tx().await?, vec![shared.id]).await?;
@@ -188,7 +187,7 @@ impl Tx {
             welcome: invitation.bundle.welcome.clone(),
             group_info: invitation.bundle.group_info.clone(),
         };
-        shared.store(self.conn.tx().await?).await
+        welcomes::store(self.conn.tx().await?, shared.to_cbor()).await
     }
 
     async fn use_ticket(&mut self, ticket: &Ticket, room: RoomId, epoch: Epoch) -> Result<(), StoreError> {

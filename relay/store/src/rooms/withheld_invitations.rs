@@ -61,7 +61,7 @@ impl Tx {
             .map_err(StoreError::sql("delete the oldest withheld invitation"))?;
         }
         self.caches.rooms.remove(&room);
-        Ok(())
+        self.copy_accounts_of(devices).await
     }
 
     /// Ends the exclusion of devices from a room, because they got an invitation.
@@ -86,6 +86,13 @@ impl Tx {
             .map_err(StoreError::sql("end the exclusion of a device from a room"))?;
         }
         self.caches.rooms.remove(&room);
+        self.copy_accounts_of(devices).await
+    }
+
+    async fn copy_accounts_of(&mut self, devices: &[MailboxKey]) -> Result<(), StoreError> {
+        for of_account in devices.chunk_by(|one, next| one.account == next.account) {
+            self.copy_account(&of_account[0].account).await?;
+        }
         Ok(())
     }
 

@@ -18,6 +18,8 @@ mod moves;
 mod opening;
 mod postgres;
 mod postgres_servers;
+mod shard_laws;
+mod shards;
 mod slots;
 mod store_keys;
 mod submits;

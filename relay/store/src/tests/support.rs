@@ -23,7 +23,7 @@ use rand::rngs::StdRng;
 use crate::engine::query::Query;
 use crate::rooms::room::{Advance, CreateRoomOutcome, RoomState, StepOutcome};
 use crate::types::{IncomingLaneId, LaneId, StoreCallbacks, SubmitOutcome};
-use crate::{Candidate, Entry, Lease, Postgres, RegisterOutcome, Store};
+use crate::{Candidate, Entry, Layout, Lease, Postgres, RegisterOutcome, Store};
 
 pub(super) const NOW: Millis = Millis(1_790_000_000_000);
 /// The room of most tests.
@@ -140,6 +140,21 @@ impl World {
         assert_eq!(alice.register(&store, "alice").await, RegisterOutcome::Registered);
         assert_eq!(anna.register(&store, "anna").await, RegisterOutcome::Registered);
         Self { folder, store, quotas, alice, anna, bob }
+    }
+
+    /// Creates an empty part of a store that has shards.
+    pub(super) async fn part(Layout { part, shards }: Layout, quotas: Quotas) -> Self {
+        let folder = posthouse_tests::temporary_folder("posthouse-").unwrap();
+        let store = open_with(folder.path(), StoreCallbacks::none(), quotas).await;
+        let split = Query::new("UPDATE owner SET part = ?, shards = ?")
+            .bind(i64::from(part.0))
+            .bind(i64::from(shards));
+        store.change("split a store", split).await.unwrap();
+        let (alice, anna, bob) =
+            (Person::new(1, "a.example"), Person::new(2, "a.example"), Person::new(3, "b.example"));
+        let mut world = Self { folder, store, quotas, alice, anna, bob };
+        world.restart().await;
+        world
     }
 
     /// Creates a store, and a room of all three accounts.

@@ -287,6 +287,7 @@ async fn parts(
     let (woken, slots) = (sessions.clone(), sessions.clone());
     let store_callbacks = StoreCallbacks {
         mailbox: Arc::new(move |who| woken.wake(&who)),
+        barred: Arc::new(|_| ()),
         slots: Arc::new(move |who, slot| slots.send_slot(&who, slot)),
         ..StoreCallbacks::none()
     };

@@ -11,12 +11,14 @@ use posthouse_spec::{Cbor, Incarnation, Malformed, Number};
 
 use super::{CursorRow, DeviceRow, LaneRow, Record, SlotRow, WindowRow};
 use crate::engine::items::{ItemKind, NewItem, Submitter};
+use crate::shards::lanes::{Parcel, ParcelSeq};
+use crate::shards::layout::Part;
 use crate::types::IncomingLaneId;
 
 /// Format version. A program that reads a later version refuses the store.
 const VERSION: u64 = 2;
 /// Number of fields of a record, with its version.
-const FIELDS: usize = 9;
+const FIELDS: usize = 11;
 
 impl Cbor for Record {
     fn write(&self, w: &mut Writer) {
@@ -75,6 +77,8 @@ impl Cbor for Record {
             w.bytes(&row.taken);
         });
         rows(w, &self.slots, write_slot);
+        rows(w, &self.parcels, write_parcel);
+        rows(w, &self.received, write_received);
     }
 
     fn read(r: &mut Reader<'_>) -> Result<Self, Malformed> {
@@ -118,6 +122,8 @@ impl Cbor for Record {
                 })?,
             },
             slots: if is_first_version { Vec::new() } else { read_rows(r, 5, read_slot)? },
+            parcels: if is_first_version { Vec::new() } else { read_rows(r, 3, read_parcel)? },
+            received: if is_first_version { Vec::new() } else { read_rows(r, 2, read_received)? },
         })
     }
 }
@@ -137,6 +143,29 @@ fn read_device_with_window(r: &mut Reader<'_>, windows: &mut Vec<WindowRow>) -> 
     let row = read_positions(r, id, incarnation)?;
     windows.push(WindowRow { device: id, accepted, taken: blob(r)? });
     Ok(row)
+}
+
+fn write_parcel(w: &mut Writer, (to, parcel): &(Part, Parcel)) {
+    w.array(3);
+    w.uint(to.0.into());
+    w.uint(parcel.seq.0);
+    w.bytes(&parcel.body);
+}
+
+fn read_parcel(r: &mut Reader<'_>) -> Result<(Part, Parcel), Malformed> {
+    let (to, seq) = read_received(r)?;
+    Ok((to, Parcel { seq, body: blob(r)?.into() }))
+}
+
+fn write_received(w: &mut Writer, (from, seq): &(Part, ParcelSeq)) {
+    w.array(2);
+    w.uint(from.0.into());
+    w.uint(seq.0);
+}
+
+fn read_received(r: &mut Reader<'_>) -> Result<(Part, ParcelSeq), Malformed> {
+    let part = Part::from_number(r.uint()?).ok_or(Malformed::BadValue("the number of a shard"))?;
+    Ok((part, ParcelSeq(r.uint()?)))
 }
 
 fn write_slot(w: &mut Writer, row: &SlotRow) {
@@ -180,7 +209,7 @@ fn expect_len(r: &mut Reader<'_>, fields: usize) -> Result<(), Malformed> {
     if r.array("a row", fields)? == fields { Ok(()) } else { Err(Malformed::BadValue("a row lacks columns")) }
 }
 
-fn write_item(w: &mut Writer, item: &NewItem) {
+pub(crate) fn write_item(w: &mut Writer, item: &NewItem) {
     w.uint(item.kind as u64);
     item.room.write(w);
     item.hub.write(w);
@@ -194,7 +223,7 @@ fn write_item(w: &mut Writer, item: &NewItem) {
     w.bytes(&item.body);
 }
 
-fn read_item(r: &mut Reader<'_>) -> Result<NewItem, Malformed> {
+pub(crate) fn read_item(r: &mut Reader<'_>) -> Result<NewItem, Malformed> {
     let kind = ItemKind::from_code(r.uint()?).ok_or(Malformed::BadValue("an item of an unknown kind"))?;
     let (room, hub, epoch, origin, received) =
         (Cbor::read(r)?, Cbor::read(r)?, Cbor::read(r)?, Cbor::read(r)?, Cbor::read(r)?);
@@ -205,14 +234,14 @@ fn read_item(r: &mut Reader<'_>) -> Result<NewItem, Malformed> {
     Ok(NewItem { kind, room, hub, epoch, origin, received, submitter, relays, mark, body, welcome: None })
 }
 
-fn write_optional<T>(w: &mut Writer, value: Option<T>, write: impl FnOnce(&mut Writer, T)) {
+pub(crate) fn write_optional<T>(w: &mut Writer, value: Option<T>, write: impl FnOnce(&mut Writer, T)) {
     match value {
         Some(value) => write(w, value),
         None => w.null(),
     }
 }
 
-fn read_optional<'b, T>(
+pub(crate) fn read_optional<'b, T>(
     r: &mut Reader<'b>,
     read: impl FnOnce(&mut Reader<'b>) -> Result<T, Malformed>,
 ) -> Result<Option<T>, Malformed> {
@@ -277,6 +306,8 @@ mod tests {
                 given: MailboxSeq(4),
                 greeted: true,
             }],
+            parcels: vec![(Part(2), Parcel { seq: ParcelSeq(70_000), body: Bytes::from_static(b"changes") })],
+            received: vec![(Part::OWNER, ParcelSeq(9))],
             windows: vec![WindowRow { device: 1, accepted: Number(2), taken: vec![7; 16] }],
             slots: vec![SlotRow {
                 id: 2,

@@ -1,6 +1,6 @@
 //! Changes of a transaction to the queues, as rows for the tables or as a record for the journal.
 
-mod encoding;
+pub(crate) mod encoding;
 
 use std::collections::{BTreeMap, HashMap};
 use std::sync::Arc;
@@ -19,6 +19,8 @@ use super::query::{Connection, Query};
 use super::rows::{Batch, CHUNKS, Insert};
 use super::welcomes;
 use crate::engine::items::NewItem;
+use crate::shards::lanes::{Parcel, ParcelSeq};
+use crate::shards::layout::Part;
 use crate::types::IncomingLaneId;
 
 /// Maximum items that one statement deletes.
@@ -37,6 +39,10 @@ pub(crate) struct Record {
     pub(crate) cursors: Vec<CursorRow>,
     pub(crate) windows: Vec<WindowRow>,
     pub(crate) slots: Vec<SlotRow>,
+    /// Parcels for other parts of the store.
+    pub(crate) parcels: Vec<(Part, Parcel)>,
+    /// The last parcel that was applied from other parts.
+    pub(crate) received: Vec<(Part, ParcelSeq)>,
 }
 
 /// State of a device's mailbox.
@@ -172,6 +178,13 @@ const SLOTS: Insert = Insert {
            change = excluded.change, written = excluded.written, body = excluded.body",
     doing: "store slots",
 };
+const PARCELS: Insert =
+    Insert { into: "parcels (peer, seq, body)", tail: "", doing: "store parcels for shards" };
+const RECEIVED: Insert = Insert {
+    into: "shard_lanes (peer, received)",
+    tail: "ON CONFLICT (peer) DO UPDATE SET received = excluded.received",
+    doing: "store the positions of the lanes between shards",
+};
 const SLOT_OUTBOX: Insert = Insert {
     into: "slot_outbox (peer, slot, change)",
     tail: "ON CONFLICT (peer, slot) DO UPDATE SET change = excluded.change",
@@ -206,7 +219,10 @@ impl Record {
     pub(crate) fn merged(records: Vec<Self>) -> Self {
         let (mut all, mut lanes, mut cursors) = (Self::default(), HashMap::new(), HashMap::new());
         let (mut devices, mut windows, mut slots) = (BTreeMap::new(), Windows::default(), BTreeMap::new());
+        let mut received = BTreeMap::new();
         for record in records {
+            all.parcels.extend(record.parcels);
+            received.extend(record.received);
             all.items.extend(record.items);
             all.mailbox.extend(record.mailbox);
             all.outbox.extend(record.outbox);
@@ -217,6 +233,7 @@ impl Record {
             cursors.extend(record.cursors.into_iter().map(|row| (row.lane.clone(), row)));
         }
         all.devices.extend(devices.into_values());
+        all.received.extend(received);
         all.windows = windows.take();
         all.slots.extend(slots.into_values());
         all.lanes.extend(lanes.into_values());
@@ -228,7 +245,15 @@ impl Record {
     pub(crate) async fn write_rows(&self, conn: &mut Connection) -> Result<(), StoreError> {
         self.write_queues(conn).await?;
         self.write_states(conn).await?;
-        self.write_slots(conn).await
+        self.write_slots(conn).await?;
+        PARCELS
+            .run(conn, &self.parcels, |query, (to, parcel)| {
+                query.bind(i64::from(to.0)).bind(sql(parcel.seq.0)).bind(&parcel.body[..])
+            })
+            .await?;
+        RECEIVED
+            .run(conn, &self.received, |query, (from, seq)| query.bind(i64::from(from.0)).bind(sql(seq.0)))
+            .await
     }
 
     async fn write_queues(&self, conn: &mut Connection) -> Result<(), StoreError> {
