@@ -19,6 +19,8 @@ use crate::tools;
 
 /// Environment variable with the URL of a database. If it is set, the stores of tests are there.
 const STORE: &str = "POSTHOUSE_TEST_STORE";
+/// Environment variable with the number of shards into which these stores are split.
+const SHARDS: &str = "POSTHOUSE_TEST_SHARDS";
 /// The secret of all stores in tests.
 pub const SECRET: &str = "the secret that all nodes of a test share";
 /// The user `nobody`. PostgreSQL refuses to run as root.
@@ -30,6 +32,12 @@ const STARTS: usize = 5;
 #[must_use]
 pub fn url_for(folder: &Path) -> Option<String> {
     std::env::var(STORE).ok().map(|url| with_schema(&url, folder))
+}
+
+/// Returns the number of shards for the stores at [`url_for`], if the tests run with shards.
+#[must_use]
+pub fn shards() -> Option<u8> {
+    std::env::var(SHARDS).ok().map(|count| count.parse().expect("POSTHOUSE_TEST_SHARDS is a number"))
 }
 
 /// Adds a schema to a URL that belongs to this folder alone.
@@ -56,6 +64,18 @@ pub fn secret_file(folder: &Path) -> Result<PathBuf> {
 /// # Errors
 /// One of them fails, or there is none.
 pub async fn run_again(names: &[&str], except: &[&str]) -> Result<()> {
+    run_on_a_server(names, except, None).await
+}
+
+/// Like [`run_again`], with each store split into shards.
+///
+/// # Errors
+/// One of the tests fails, or there is none.
+pub async fn run_again_with_shards(shards: u8, names: &[&str], except: &[&str]) -> Result<()> {
+    run_on_a_server(names, except, Some(shards)).await
+}
+
+async fn run_on_a_server(names: &[&str], except: &[&str], shards: Option<u8>) -> Result<()> {
     // The test that calls this may be among them.
     if std::env::var_os(STORE).is_some() {
         return Ok(());
@@ -65,7 +85,8 @@ pub async fn run_again(names: &[&str], except: &[&str]) -> Result<()> {
     tests
         .args(names)
         .args(except.iter().flat_map(|name| ["--skip", name]))
-        .args(["--quiet", "--test-threads=4"]);
+        .args(["--quiet", "--test-threads=4"])
+        .envs(shards.map(|count| (SHARDS, count.to_string())));
     let output = tests.env(STORE, server.url()).kill_on_drop(true).output().await?;
     let said = String::from_utf8_lossy(&output.stdout);
     ensure!(
@@ -90,6 +111,8 @@ pub struct PostgresServer {
     is_root: bool,
     address: SocketAddr,
     running: Option<(ProcessGuard, Child)>,
+    /// The processes that are stopped.
+    frozen: Vec<u32>,
     folder: TempDir,
 }
 
@@ -149,6 +172,7 @@ impl PostgresServer {
             is_root,
             address: ([127, 0, 0, 1], 1).into(),
             running: None,
+            frozen: Vec::new(),
             folder,
         })
     }
@@ -286,8 +310,8 @@ impl PostgresServer {
                 "-k",
                 "",
                 "--shared_buffers=32MB",
-                // The relays of several tests share a server.
-                "--max_connections=200",
+                // The relays of several tests share a server, and each of their shards has its own connections.
+                "--max_connections=500",
                 "--log_line_prefix=%m [%e] ",
                 "--wal_keep_size=1GB",
                 "--dynamic_shared_memory_type=mmap",
@@ -317,15 +341,27 @@ impl PostgresServer {
     /// They cannot be listed.
     pub async fn kill(&mut self) -> Result<()> {
         let Some((_guard, mut child)) = self.running.take() else { return Ok(()) };
-        let pid = child.id().context("PostgreSQL has ended")?;
-        signal("STOP", pid)?;
-        let children = Command::new("pgrep").args(["-P", &pid.to_string()]).output().await?.stdout;
-        Command::new("kill")
-            .arg("-KILL")
-            .args(String::from_utf8(children)?.split_whitespace())
-            .output()
-            .await?;
+        self.frozen.clear();
+        stop_and_signal_children(&child, "KILL").await?;
         Ok(child.kill().await?)
+    }
+
+    /// Stops all processes of the server, as a paused machine would, until [`PostgresServer::thaw`].
+    ///
+    /// # Errors
+    /// The server does not run.
+    pub async fn freeze(&mut self) -> Result<()> {
+        let (_, child) = self.running.as_ref().context("PostgreSQL does not run")?;
+        self.frozen = stop_and_signal_children(child, "STOP").await?;
+        Ok(())
+    }
+
+    /// Lets a frozen server continue.
+    pub fn thaw(&mut self) {
+        for pid in self.frozen.drain(..) {
+            // One may have ended just before the freeze.
+            let _ = signal("CONT", pid);
+        }
     }
 
     /// Returns a command that runs as the user of the server: a program of PostgreSQL, or any other by its full path.
@@ -350,9 +386,25 @@ impl PostgresServer {
     }
 }
 
+/// Stops a server's first process, so that it starts no more, and sends a signal to the others. Returns the ids of all.
+async fn stop_and_signal_children(server: &Child, name: &str) -> Result<Vec<u32>> {
+    let first = server.id().context("PostgreSQL has ended")?;
+    signal("STOP", first)?;
+    let children = Command::new("pgrep").args(["-P", &first.to_string()]).output().await?.stdout;
+    let mut all: Vec<u32> =
+        String::from_utf8(children)?.split_whitespace().map(str::parse).collect::<Result<_, _>>()?;
+    for pid in &all {
+        // It may have ended by itself.
+        let _ = signal(name, *pid);
+    }
+    all.push(first);
+    Ok(all)
+}
+
 impl Drop for PostgresServer {
     /// Lets the server end its processes and free its shared memory.
     fn drop(&mut self) {
+        self.thaw();
         if let Some((_, child)) = &mut self.running
             && child.id().is_some_and(|pid| signal("QUIT", pid).is_ok())
         {

@@ -22,6 +22,8 @@ pub struct RelayProcess {
     running: tokio::sync::Mutex<Option<RunningRelay>>,
     /// Of the current process, or else of the last one.
     ready: Mutex<Ready>,
+    /// The shards that the store is yet to get, and the program that can make them. That of a release may not.
+    planned_split: Mutex<Option<(u8, PathBuf)>>,
 }
 
 impl RelayProcess {
@@ -41,10 +43,12 @@ impl RelayProcess {
             peer_udp: Proxy::udp().await?,
             running: tokio::sync::Mutex::default(),
             ready: Mutex::default(),
+            planned_split: Mutex::default(),
         };
         fs::write(relay.config(), relay.configuration(overrides))?;
         if let Some(url) = postgres::url_for(folder) {
             relay.use_postgres(&url)?;
+            *relay.planned_split.lock() = postgres::shards().map(|shards| (shards, program.to_owned()));
         }
         Ok(relay)
     }
@@ -54,12 +58,31 @@ impl RelayProcess {
     /// # Errors
     /// The file with the secret cannot be written.
     pub fn use_postgres(&self, url: &str) -> Result<()> {
+        *self.planned_split.lock() = None;
         self.set_variable("POSTHOUSE_STORE_URL", url);
         self.set_variable(
             "POSTHOUSE_STORE_SECRET_FILE",
             &postgres::secret_file(&self.folder)?.display().to_string(),
         );
         Ok(())
+    }
+
+    /// Adds further servers for shards to the configuration, each with its name and its URL.
+    ///
+    /// # Errors
+    /// The configuration cannot be written.
+    pub fn use_shard_servers(&self, servers: &[(String, String)]) -> Result<()> {
+        let mut lines = vec![fs::read_to_string(self.config())?, "[store.servers]".to_owned()];
+        lines.extend(servers.iter().map(|(name, url)| format!("{name} = '{url}'")));
+        Ok(fs::write(self.config(), lines.join("\n") + "\n")?)
+    }
+
+    /// Splits the store in PostgreSQL into shards. It may be new. No node of the relay may run.
+    ///
+    /// # Errors
+    /// The command fails.
+    pub async fn split(&self, shards: u8) -> Result<()> {
+        self.admin(&["migrate", "--shards", &shards.to_string()]).await.map(drop)
     }
 
     /// Makes all processes started from now on run another program, such as that of another version.
@@ -199,7 +222,12 @@ impl RelayProcess {
         if running.is_some() {
             return Ok(());
         }
-        let process = self.program().serve().await?;
+        let program = self.program();
+        let split = self.planned_split.lock().take_if(|(_, by)| *by == program.path);
+        if let Some((shards, _)) = split {
+            self.split(shards).await?;
+        }
+        let process = program.serve().await?;
         let ready = &process.ready;
         self.http.set_target(Some(ready.http_address()?));
         self.peer_tcp.set_target(ready.peer_address("tcp"));
