@@ -45,7 +45,7 @@ pub struct BlobDownload {
     reader: FrameReader<ReadHalf<Stream>>,
     // Closing this half early would end the stream on some transports.
     _writer: FrameWriter<WriteHalf<Stream>>,
-    _permit: OwnedSemaphorePermit,
+    _permits: [OwnedSemaphorePermit; 2],
 }
 
 impl BlobDownload {
@@ -94,9 +94,10 @@ pub(super) async fn request(
 ) -> Result<BlobAnswer, PeerError> {
     // First, so that a relay which the policy refuses gets no state.
     connector.session(domain).await?;
-    // The semaphore is never closed, so a permit is always granted.
-    let permits = Arc::clone(&connector.peers.peer(domain).blobs);
-    let Ok(permit) = permits.acquire_owned().await else {
+    let peer = connector.peers.peer(domain);
+    let (blobs, exchanges) = (Arc::clone(&peer.blobs), Arc::clone(&peer.exchanges));
+    // The semaphores are never closed, so permits are always granted.
+    let (Ok(blob), Ok(exchange)) = (blobs.acquire_owned().await, exchanges.acquire_owned().await) else {
         return Err(PeerError::AtCapacity {
             domain: domain.clone(),
             why: "the node is shutting down".to_owned(),
@@ -116,7 +117,7 @@ pub(super) async fn request(
     match next_frame(&mut reader, &connector.peers, &session).await? {
         BlobFrame::Found(len) => {
             let peers = Arc::clone(&connector.peers);
-            let download = BlobDownload { len, session, peers, reader, _writer: writer, _permit: permit };
+            let download = BlobDownload { len, session, peers, reader, _writer: writer, _permits: [blob, exchange] };
             Ok(BlobAnswer::Found(download))
         }
         BlobFrame::Refused(refusal) => Ok(BlobAnswer::Refused(refusal)),

@@ -127,8 +127,8 @@ impl Requests {
         check: impl Fn(A) -> Result<A, PeerRefusal>,
     ) -> Result<A, PeerError> {
         let peer = self.connector.peers.peer(domain);
-        // The semaphore is never closed, so a permit is always granted.
-        let _permit = peer.requests.acquire().await;
+        // The semaphores are never closed, so permits are always granted.
+        let _permits = (peer.requests.acquire().await, peer.exchanges.acquire().await);
         let mut why = String::new();
         for _ in 0..MAX_ATTEMPTS {
             let dial = self.connector.session(domain);

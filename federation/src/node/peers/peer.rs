@@ -21,11 +21,12 @@ use crate::node::peer_labels::lane_labels;
 use crate::node::status::{ConnectionInfo, HelloInfo, PeerStatus, RestoredLane};
 use crate::retry::Backoff;
 
-/// Maximum number of simultaneous requests to one relay, in addition to lanes and hellos. The relay
-/// admits twice as many streams.
+/// Maximum number of simultaneous requests to one relay, in addition to lanes and hellos.
 const MAX_REQUESTS: usize = 16;
 /// Maximum number of chunks that are read from one relay at once.
-const MAX_BLOBS: usize = 8;
+const MAX_BLOBS: usize = 16;
+/// Maximum number of requests and chunks together. With lanes and ephemerals, that makes the 32 streams that a relay admits.
+const MAX_EXCHANGES: usize = 24;
 /// Maximum number of ephemerals that are being sent to one relay.
 const MAX_EPHEMERALS: usize = 4;
 /// Maximum number of frames from one relay above [`SMALL_FRAME`](crate::codec::SMALL_FRAME) that
@@ -75,6 +76,8 @@ pub(crate) struct Peer {
     pub(crate) requests: Semaphore,
     /// Permits for chunks of blobs from this relay.
     pub(crate) blobs: Arc<Semaphore>,
+    /// Permits that requests and chunks both need. They take their own one first, so neither kind holds all of these.
+    pub(crate) exchanges: Arc<Semaphore>,
     /// Permits for ephemerals to this relay.
     pub(crate) ephemerals: Arc<Semaphore>,
     /// Permits for large frames, for all inbound streams of this relay.
@@ -107,6 +110,7 @@ impl Peer {
             dialling: tokio::sync::Mutex::default(),
             requests: Semaphore::new(MAX_REQUESTS),
             blobs: Arc::new(Semaphore::new(MAX_BLOBS)),
+            exchanges: Arc::new(Semaphore::new(MAX_EXCHANGES)),
             ephemerals: Arc::new(Semaphore::new(MAX_EPHEMERALS)),
             large_frames: Arc::new(Semaphore::new(MAX_LARGE_FRAMES)),
             large_answers: Arc::new(Semaphore::new(MAX_LARGE_ANSWERS)),
