@@ -50,6 +50,8 @@ impl Download<'_> {
     pub(crate) async fn run(&self, saving: &Arc<Saving>) -> Result<(BlobRow, Vec<BlobName>), ClientError> {
         let shape = self.shape()?;
         let done = Arc::new(AtomicU64::new(0));
+        let (folder, first) = (self.context.vault.files().clone(), self.file.blob);
+        let is_new = blocking(move || Ok(!folder.has_all(&[first]))).await?;
         let (row, chunks) = self.names(shape, &done).await?;
         if !shape.has_list() {
             return Ok((row, chunks));
@@ -58,9 +60,10 @@ impl Download<'_> {
         let (here, missing): (Vec<_>, Vec<_>) =
             blocking(move || Ok(numbered.partition(|(_, chunk)| folder.has_all(&[*chunk])))).await?;
         let saving = here.is_empty().then_some(saving);
+        let is_distant = is_new && self.file.relay != self.context.owner.alias.domain;
         // Separately, because the chunks that are here say nothing about the speed of the line.
         for some in [here, missing] {
-            let mut transfers = AtOnce::downloads(&done);
+            let mut transfers = if is_distant { AtOnce::distant() } else { AtOnce::default() };
             for (number, chunk) in some {
                 transfers.start(Box::pin(self.store_chunk(number, chunk, shape, &done, saving))).await?;
             }

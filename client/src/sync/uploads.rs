@@ -265,7 +265,7 @@ async fn send_chunks(
     missing: &[u32],
     progress: &Progress,
 ) -> Result<(), ClientError> {
-    let mut transfers = AtOnce::uploads();
+    let mut transfers = AtOnce::default();
     for chunk in missing.iter().filter_map(|at| blob.chunks.get(*at as usize)) {
         if !uploads::is_waiting(context.vault.read().await?.db()?, upload)? {
             return Err(lost());

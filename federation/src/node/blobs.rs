@@ -117,7 +117,8 @@ pub(super) async fn request(
     match next_frame(&mut reader, &connector.peers, &session).await? {
         BlobFrame::Found(len) => {
             let peers = Arc::clone(&connector.peers);
-            let download = BlobDownload { len, session, peers, reader, _writer: writer, _permits: [blob, exchange] };
+            let download =
+                BlobDownload { len, session, peers, reader, _writer: writer, _permits: [blob, exchange] };
             Ok(BlobAnswer::Found(download))
         }
         BlobFrame::Refused(refusal) => Ok(BlobAnswer::Refused(refusal)),

@@ -18,15 +18,15 @@ use tokio::process::{Child, ChildStdout};
 /// Environment variable with the size of the file, in MiB.
 const SIZE: &str = "POSTHOUSE_FILE_MIB";
 /// Default size of the file, in MiB.
-const DEFAULT_MIB: u64 = 40;
+const DEFAULT_MIB: u64 = 48;
 /// Maximum bytes of IP packets that are sent for each byte of the file, with the lost ones. Loss and the headers of IP,
 /// UDP and QUIC alone make 1.098.
 const MOST: f64 = 1.1;
 /// Size of the header of an Ethernet frame, bytes.
 const ETHERNET_HEADER: u64 = 14;
-/// Maximum size of what passes twice, in MiB. Eight chunks of 1 MiB are on their way at once, and the restart of either relay loses
+/// Maximum size of what passes twice, in MiB. Up to 16 chunks of 1 MiB are on their way at once, and the restart of either relay loses
 /// what has arrived of them. To begin again at any of the restarts would cost more.
-const TWICE_MIB: u64 = 2 * 8;
+const TWICE_MIB: u64 = 2 * 16;
 /// The lowest value of `nice`.
 const HIGHEST_PRIORITY: i32 = -20;
 /// Maximum time without any progress.
@@ -182,13 +182,13 @@ async fn transfer_with_restarts() -> Result<()> {
     fs::create_dir(&folder)?;
     let args = ["save", &local, "--to", text(&folder)?];
     let mut saving = TransferProcess::start(&bob, &args)?;
-    saving.reach(0.45).await?;
+    saving.reach(0.7).await?;
     a.stop().await?;
     a.start().await?;
-    saving.reach(0.65).await?;
+    saving.reach(0.8).await?;
     b.stop().await?;
     b.start().await?;
-    saving.reach(0.85).await?;
+    saving.reach(0.9).await?;
     saving.child.kill().await?;
     let saved = TransferProcess::start(&bob, &args)?.finish("saved").await?;
     let after = Traffic::between(&a, &b)?;
