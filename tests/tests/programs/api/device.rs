@@ -5,9 +5,10 @@ use std::sync::atomic::{AtomicU8, Ordering};
 
 use anyhow::{Context as _, Result, ensure};
 use futures::{SinkExt as _, StreamExt as _};
-use posthouse_crypto::identity::{add_device, genesis, set_home};
+use posthouse_crypto::identity::{add_device, genesis, revoke_device, set_home};
 use posthouse_crypto::room::member::{CommitContents, Keys, LeafIdentity, PendingCommit, Room, key_package};
 use posthouse_crypto::{Account, SealSecret, SigningKey, follow, key_package_hash, lineage};
+use posthouse_relay::store::Layout;
 use posthouse_spec::account::{
     AliasClaim, Chain, ClaimedKeyPackage, ClaimedKeyPackages, DeviceKeys, Invited, KeyClaim, Login,
 };
@@ -99,6 +100,16 @@ fn nonce() -> Incarnation {
 impl TestDevice {
     pub(crate) async fn register(relay: &RelayProcess, name: &str) -> Result<Self> {
         let mut device = Self::new(relay, name)?;
+        device.sign_up().await?;
+        Ok(device)
+    }
+
+    /// Registers an account whose mailboxes are in one part of the store.
+    pub(crate) async fn register_in(relay: &RelayProcess, name: &str, layout: Layout) -> Result<Self> {
+        let mut device = Self::new(relay, name)?;
+        while !layout.has(&device.account.id()) {
+            device = Self::new(relay, name)?;
+        }
         device.sign_up().await?;
         Ok(device)
     }
@@ -371,6 +382,14 @@ impl TestDevice {
         Ok(device)
     }
 
+    /// Revokes this device. Its socket stays open.
+    pub(crate) async fn revoke(&self) -> Result<()> {
+        let event = revoke_device(&self.account, &self.recovery, self.key.device_id(), None, now());
+        let path = format!("/v1/accounts/{}/events", self.account.id());
+        self.post(&path, json!({ "event": Base64::of(&event) })).await?.ok();
+        Ok(())
+    }
+
     /// Opens a socket without sending a hello.
     pub(crate) async fn open(&mut self) -> Result<&mut Socket> {
         let mut request =
@@ -465,7 +484,7 @@ impl TestDevice {
     }
 
     /// Returns the next wanted item from the mailbox.
-    pub(super) async fn next(
+    pub(crate) async fn next(
         &mut self,
         is_wanted: impl Fn(&Delivery) -> bool,
     ) -> Result<(MailboxSeq, Delivery)> {

@@ -34,7 +34,7 @@ pub(super) struct DevicePair {
     pub(super) alice: TestDevice,
     pub(super) bob: TestDevice,
     pub(super) at_alice: Room,
-    at_bob: Room,
+    pub(super) at_bob: Room,
 }
 
 impl DevicePair {

@@ -19,7 +19,7 @@ use super::signatures::{Published, Rotation};
 /// Rounds of the long form for other failures than the death of the owner.
 const LONG_ROUNDS: u64 = 10;
 
-fn variable(name: &str) -> Option<u64> {
+pub(super) fn variable(name: &str) -> Option<u64> {
     std::env::var(name).ok().map(|value| value.parse().expect("a number"))
 }
 

@@ -1,11 +1,16 @@
-//! Three nodes of `a.localhost`, a primary with two standbys, and a bucket. All connections pass proxies.
+//! Three nodes of `a.localhost`, database servers, and a bucket. All connections pass proxies.
+//!
+//! Without shards, the servers are a primary and two standbys. With shards, each is a primary.
 
-use anyhow::{Context as _, Result};
+use anyhow::{Context as _, Result, ensure};
 use futures::future::try_join_all;
+use posthouse_relay::store::{Layout, Part};
 use posthouse_tests::postgres::{self, PostgresServer};
 use posthouse_tests::{Network, Proxy, RelayProcess, tail, until};
 
 use super::link::{Link, Stall};
+use super::parts::Place;
+use crate::api::device::TestDevice;
 use crate::files::s3_server::S3Server;
 
 pub(super) const DOMAIN: &str = "a.localhost";
@@ -16,13 +21,16 @@ pub(super) struct Node {
     /// The way of the other nodes to this one.
     pub(super) link: Link,
     /// Its ways to the servers of the database.
-    pub(super) databases: [Proxy; 3],
+    pub(super) databases: Vec<Proxy>,
 }
 
 pub(super) struct Cluster {
     pub(super) nodes: Vec<Node>,
-    /// The primary comes first.
-    pub(super) servers: [PostgresServer; 3],
+    /// The one with the owner's part comes first.
+    pub(super) servers: Vec<PostgresServer>,
+    /// Where each part of the store is, by its number. Empty without shards.
+    pub(super) places: Vec<Place>,
+    shards: u8,
     /// Its relay `a.localhost` is never started: the proxy of that is the load balancer.
     pub(super) network: Network,
     _bucket: S3Server,
@@ -55,8 +63,33 @@ impl Cluster {
     /// Runs a test with a new cluster, unless PostgreSQL is missing. A failure shows the logs.
     pub(super) async fn test(run: impl AsyncFnOnce(&mut Self) -> Result<()>) -> Result<()> {
         let Some(primary) = PostgresServer::start().await? else { return Ok(()) };
-        let mut cluster = Box::pin(Self::start(primary)).await?;
-        let result = Box::pin(run(&mut cluster)).await.and_then(|()| cluster.servers[0].check_statements());
+        let (one, two) = (primary.standby().await?, primary.standby().await?);
+        let servers = vec![primary, one, two];
+        try_join_all(servers.iter().map(PostgresServer::make_synchronous)).await?;
+        Self::run(servers, 0, run).await
+    }
+
+    /// Like [`Cluster::test`], with shards on a number of servers.
+    pub(super) async fn test_with_shards(
+        shards: u8,
+        servers: usize,
+        run: impl AsyncFnOnce(&mut Self) -> Result<()>,
+    ) -> Result<()> {
+        let started = try_join_all((0..servers).map(|_| PostgresServer::start())).await?;
+        let Some(servers) = started.into_iter().collect() else { return Ok(()) };
+        Self::run(servers, shards, run).await
+    }
+
+    async fn run(
+        servers: Vec<PostgresServer>,
+        shards: u8,
+        run: impl AsyncFnOnce(&mut Self) -> Result<()>,
+    ) -> Result<()> {
+        let mut cluster = Box::pin(Self::start(servers, shards)).await?;
+        let result = match Box::pin(run(&mut cluster)).await {
+            Ok(()) => cluster.check().await,
+            failure => failure,
+        };
         result.with_context(|| {
             let logs = cluster
                 .nodes
@@ -66,17 +99,30 @@ impl Cluster {
         })
     }
 
-    async fn start(primary: PostgresServer) -> Result<Self> {
-        let (one, two) = (primary.standby().await?, primary.standby().await?);
-        let servers = [primary, one, two];
-        try_join_all(servers.iter().map(PostgresServer::make_synchronous)).await?;
+    /// Checks what must hold after every test.
+    async fn check(&self) -> Result<()> {
+        self.servers.iter().try_for_each(PostgresServer::check_statements)?;
+        for node in &self.nodes {
+            ensure!(!node.process.has_logged(0, &["do not fit together"])?, "a part was taken for an older copy");
+        }
+        self.check_writers().await
+    }
+
+    async fn start(servers: Vec<PostgresServer>, shards: u8) -> Result<Self> {
         let (mut network, mut nodes) = (Network::new()?, Vec::new());
         let bucket = S3Server::start("chat", "key-id", "secret-key").await?;
         network.add(DOMAIN).await?;
         for number in 0..NODES {
             let (process, link) = (network.node(DOMAIN, number).await?, Link::new().await?);
-            let databases = [Proxy::tcp().await?, Proxy::tcp().await?, Proxy::tcp().await?];
-            process.use_postgres(&postgres::url(&databases.each_ref().map(Proxy::address)))?;
+            let databases = try_join_all(servers.iter().map(|_| Proxy::tcp())).await?;
+            let addresses: Vec<_> = databases.iter().map(Proxy::address).collect();
+            let (own, others) = addresses.split_at(if shards == 0 { addresses.len() } else { 1 });
+            process.use_postgres(&postgres::url(own))?;
+            if !others.is_empty() {
+                let named = others.iter().zip(1..).map(|(address, at)| (format!("server{at}"), postgres::url(&[*address])));
+                process.use_shard_servers(&named.collect::<Vec<_>>())?;
+            }
+            process.set_variable("POSTHOUSE_HTTP_TRUSTED_PROXIES", "127.0.0.1");
             process.set_variable("POSTHOUSE_CLUSTER_LISTEN", "127.0.0.1:0");
             process.set_variable("POSTHOUSE_CLUSTER_ANNOUNCE", &link.address().to_string());
             process.set_variable("POSTHOUSE_MEDIA_STORE", "s3://chat/files");
@@ -85,17 +131,33 @@ impl Cluster {
             process.set_variable("AWS_SECRET_ACCESS_KEY", "secret-key");
             nodes.push(Node { process, link, databases });
         }
-        let cluster = Self { nodes, servers, network, _bucket: bucket };
+        let mut cluster = Self { nodes, servers, places: Vec::new(), shards, network, _bucket: bucket };
         cluster.point_to_servers();
+        if shards > 0 {
+            cluster.nodes[0].process.split(shards).await?;
+            cluster.places = cluster.read_places().await?;
+            cluster.watch_writers().await?;
+        }
         try_join_all(cluster.nodes.iter().map(Node::start)).await?;
         cluster.balance_away_from(cluster.owner().await?);
         Ok(cluster)
     }
 
-    /// Tells the proxies where the servers are now. Each node has them in another order.
+    /// Returns the layout of a part of the store.
+    pub(super) fn layout(&self, part: u8) -> Layout {
+        Layout { part: Part(part), shards: self.shards }
+    }
+
+    /// Registers a device at a node, for an account in a part of the store.
+    pub(super) async fn register(&self, node: usize, name: &str, part: u8) -> Result<TestDevice> {
+        TestDevice::register_in(&self.nodes[node].process, name, self.layout(part)).await
+    }
+
+    /// Tells the proxies where the servers are now. Each node has a primary and its standbys in another order.
     pub(super) fn point_to_servers(&self) {
         for (number, node) in self.nodes.iter().enumerate() {
-            for (proxy, server) in node.databases.iter().zip(self.servers.iter().cycle().skip(number)) {
+            let first = if self.shards == 0 { number } else { 0 };
+            for (proxy, server) in node.databases.iter().zip(self.servers.iter().cycle().skip(first)) {
                 proxy.set_target(Some(server.address()));
             }
         }

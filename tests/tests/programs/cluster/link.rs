@@ -1,18 +1,23 @@
-//! A proxy before the port at which a node accepts the others. Unlike `Proxy`, it can stall the connections of one process.
+//! A proxy before the port at which a node accepts the others. Unlike `Proxy`, it can stall the connections of one process, and
+//! delay only what the node sends.
 
 use std::collections::HashMap;
 use std::net::SocketAddr;
+use std::time::Duration;
 use std::{fs, io};
 
 use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};
 use tokio::net::tcp::{ReadHalf, WriteHalf};
 use tokio::net::{TcpListener, TcpStream};
-use tokio::sync::watch;
+use tokio::sync::{mpsc, watch};
 use tokio::task::JoinSet;
+use tokio::time::{Instant, sleep_until};
 use tokio_util::task::AbortOnDropHandle;
 
 /// Maximum number of bytes that are read at once.
 const PIECE: usize = 16 * 1024;
+/// Maximum number of pieces that are held back in one direction. Then the sender has to wait.
+const HELD_PIECES: usize = 256;
 /// Attempts to find a connection in the system's table. A read may miss a row while others change.
 const TABLE_READS: usize = 5;
 
@@ -30,6 +35,7 @@ pub(super) enum Stall {
 struct State {
     target: Option<SocketAddr>,
     stall: Stall,
+    delay: Duration,
 }
 
 pub(super) struct Link {
@@ -68,6 +74,11 @@ impl Link {
     pub(super) fn stall(&self, stall: Stall) {
         self.state.send_modify(|state| state.stall = stall);
     }
+
+    /// Delays all that the node sends through this link. What it receives passes at once.
+    pub(super) fn delay(&self, delay: Duration) {
+        self.state.send_modify(|state| state.delay = delay);
+    }
 }
 
 async fn carry(mut near: TcpStream, state: watch::Receiver<State>) -> io::Result<()> {
@@ -77,8 +88,8 @@ async fn carry(mut near: TcpStream, state: watch::Receiver<State>) -> io::Result
     far.set_nodelay(true)?;
     let ports = (near.peer_addr()?.port(), near.local_addr()?.port());
     let ((near_read, near_write), (far_read, far_write)) = (near.split(), far.split());
-    let (there, back) =
-        (pump(near_read, far_write, ports, state.clone()), pump(far_read, near_write, ports, state));
+    let there = pump(near_read, far_write, ports, state.clone(), || Duration::ZERO);
+    let back = pump(far_read, near_write, ports, state.clone(), || state.borrow().delay);
     let (there, back) = tokio::join!(there, back);
     there.and(back)
 }
@@ -89,21 +100,36 @@ async fn pump(
     mut to: WriteHalf<'_>,
     ports: (u16, u16),
     mut state: watch::Receiver<State>,
+    delay: impl Fn() -> Duration,
 ) -> io::Result<()> {
     let (mut piece, mut is_of) = (vec![0; PIECE], HashMap::new());
-    let mut passes = |state: &State| match state.stall {
+    let mut passes = move |state: &State| match state.stall {
         Stall::Nobody => true,
         Stall::Process(pid) => !*is_of.entry(pid).or_insert_with(|| has_connection(pid, ports)),
         Stall::Everybody => false,
     };
-    loop {
-        let length = from.read(&mut piece).await.unwrap_or(0);
-        let is_open = state.wait_for(&mut passes).await.is_ok();
-        if length == 0 || !is_open {
-            return to.shutdown().await;
+    let (sender, mut held) = mpsc::channel(HELD_PIECES);
+    let read = async move {
+        loop {
+            let length = from.read(&mut piece).await.unwrap_or(0);
+            let is_open = state.wait_for(&mut passes).await.is_ok();
+            let next = (Instant::now() + delay(), piece[..length].to_vec());
+            if length == 0 || !is_open || sender.send(next).await.is_err() {
+                return io::Result::Ok(());
+            }
         }
-        to.write_all(&piece[..length]).await?;
-    }
+    };
+    let write = async move {
+        while let Some((due, piece)) = held.recv().await {
+            // A timer would wait for the next millisecond.
+            if due > Instant::now() {
+                sleep_until(due).await;
+            }
+            to.write_all(&piece).await?;
+        }
+        to.shutdown().await
+    };
+    tokio::try_join!(read, write).map(drop)
 }
 
 /// Checks whether a process has the TCP connection from one loopback port to another.

@@ -71,13 +71,18 @@ pub(super) struct Load {
 impl Load {
     /// Starts a writer at each node, with its reader at the next one.
     pub(super) async fn start(cluster: &Cluster, per_second: u64) -> Result<Self> {
+        Self::start_between(cluster, per_second, [[0; 2]; NODES]).await
+    }
+
+    /// Like [`Load::start`], with the part of the store for each writer and its reader.
+    pub(super) async fn start_between(cluster: &Cluster, per_second: u64, parts: [[u8; 2]; NODES]) -> Result<Self> {
         let mut load = Self { devices: Vec::new(), tasks: JoinSet::new(), pauses: BTreeMap::new() };
         let urls: Vec<_> = cluster.nodes.iter().map(|node| node.process.http_url()).collect();
         let burst = per_second * u64::from(TICK.subsec_millis()) / 1000 / NODES as u64;
-        for at in 0..NODES {
+        for (at, [from, to]) in parts.into_iter().enumerate() {
             let next = (at + 1) % NODES;
-            let alice = TestDevice::register(&cluster.nodes[at].process, &format!("writer{at}")).await?;
-            let bob = TestDevice::register(&cluster.nodes[next].process, &format!("reader{at}")).await?;
+            let alice = cluster.register(at, &format!("writer{at}"), from).await?;
+            let bob = cluster.register(next, &format!("reader{at}"), to).await?;
             let mut pair =
                 Box::pin(DevicePair::of(alice, bob, RoomId::new(rand::random()), Suite::Classic)).await?;
             let body = pair.at_alice.seal(&mut pair.alice.keys, b"a message")?;

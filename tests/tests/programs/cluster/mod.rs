@@ -3,22 +3,36 @@
 
 mod failures;
 mod fixture;
+mod group_chat;
 mod link;
 mod load;
 mod operation;
+mod parts;
+mod shard_failures;
+mod shards;
 mod signatures;
+
+use posthouse_tests::postgres::{run_again, run_again_with_shards};
+
+const CONVERSATIONS: [&str; 7] = [
+    "administration::",
+    "api::",
+    "conversations::groups",
+    "conversations::whole_day",
+    "conversations::receipts",
+    "files::storage",
+    "push::",
+];
+const NEED_SQLITE: [&str; 2] = ["a_new_relay_and_a_restored_one", "a_trial_restore"];
 
 #[tokio::test]
 #[ignore = "repeats many tests: `.ci/run --long` runs it"]
 async fn conversations_pass_on_postgresql() -> anyhow::Result<()> {
-    let names = [
-        "administration::",
-        "api::",
-        "conversations::groups",
-        "conversations::whole_day",
-        "conversations::receipts",
-        "files::storage",
-        "push::",
-    ];
-    posthouse_tests::postgres::run_again(&names, &["a_new_relay_and_a_restored_one", "a_trial_restore"]).await
+    run_again(&CONVERSATIONS, &NEED_SQLITE).await
+}
+
+#[tokio::test]
+#[ignore = "repeats many tests: `.ci/run --long` runs it"]
+async fn conversations_pass_with_shards() -> anyhow::Result<()> {
+    run_again_with_shards(4, &CONVERSATIONS, &NEED_SQLITE).await
 }
