@@ -30,8 +30,9 @@ use super::tasks;
 const YIELD: Duration = Duration::from_secs(1);
 /// Interval at which a node checks whether it should give up a shard. Meanwhile the others take the last one.
 const REBALANCE: Duration = Duration::from_secs(1);
-/// Time for which a node keeps a shard that it has given up in vain, because no other node took it.
-const KEEP_UNWANTED: Duration = Duration::from_secs(300);
+/// Maximum time for which a node keeps a shard that it has given up in vain, because no other node took it. The time doubles with each
+/// attempt: the other node may only have been slow, or have just stopped.
+const MAX_KEEP_UNWANTED: Duration = Duration::from_secs(300);
 
 /// What a node's shards have in common.
 pub(super) struct ShardNode {
@@ -74,9 +75,9 @@ impl ShardNode {
 
 impl Shard {
     async fn run(self) {
-        let (stop, mut end) = (&self.node.process.stop, End::Lost);
+        let (stop, mut end, mut keep) = (&self.node.process.stop, End::Lost, REBALANCE);
         let _failed = self.node.process.failed.clone().drop_guard();
-        while let Some(lease) = stop.run_until_cancelled(Box::pin(self.follow(end))).await {
+        while let Some(lease) = stop.run_until_cancelled(Box::pin(self.follow(end, &mut keep))).await {
             let held = Box::pin(self.hold(lease)).await;
             self.node.balance.lock().set_holder(self.part, None);
             end = match held {
@@ -90,8 +91,9 @@ impl Shard {
         }
     }
 
-    /// Keeps a link to whichever node has the lease, until this one has it.
-    async fn follow(&self, mut after: End) -> Lease {
+    /// Keeps a link to whichever node has the lease, until this one has it. `keep` is for how long the node has last kept the shard
+    /// unwanted.
+    async fn follow(&self, mut after: End, keep: &mut Duration) -> Lease {
         let (holder, seen) = watch::channel(None);
         let lease = async {
             let mut last = String::new();
@@ -99,7 +101,8 @@ impl Shard {
                 match self.watch_lease(&holder).await.map_err(|error| error.to_string()) {
                     Ok(Some(lease)) => {
                         if after == End::GivenUp {
-                            *self.node.next_move.lock() = Instant::now() + KEEP_UNWANTED;
+                            *keep = (*keep * 2).min(MAX_KEEP_UNWANTED);
+                            *self.node.next_move.lock() = Instant::now() + *keep;
                         }
                         return lease;
                     }
@@ -115,7 +118,7 @@ impl Shard {
                 // The holder ends its links when it loses the lease, and a link ends by itself when the holder is silent. So a
                 // node needs no connection to the databases of other nodes' shards.
                 if let Some((_, ended)) = self.route.route(Instant::now()).await {
-                    after = End::Lost;
+                    (after, *keep) = (End::Lost, REBALANCE);
                     ended.cancelled().await;
                 }
             }

@@ -103,7 +103,10 @@ impl Cluster {
     async fn check(&self) -> Result<()> {
         self.servers.iter().try_for_each(PostgresServer::check_statements)?;
         for node in &self.nodes {
-            ensure!(!node.process.has_logged(0, &["do not fit together"])?, "a part was taken for an older copy");
+            ensure!(
+                !node.process.has_logged(0, &["do not fit together"])?,
+                "a part was taken for an older copy"
+            );
         }
         self.check_writers().await
     }
@@ -119,7 +122,10 @@ impl Cluster {
             let (own, others) = addresses.split_at(if shards == 0 { addresses.len() } else { 1 });
             process.use_postgres(&postgres::url(own))?;
             if !others.is_empty() {
-                let named = others.iter().zip(1..).map(|(address, at)| (format!("server{at}"), postgres::url(&[*address])));
+                let named = others
+                    .iter()
+                    .zip(1..)
+                    .map(|(address, at)| (format!("server{at}"), postgres::url(&[*address])));
                 process.use_shard_servers(&named.collect::<Vec<_>>())?;
             }
             process.set_variable("POSTHOUSE_HTTP_TRUSTED_PROXIES", "127.0.0.1");

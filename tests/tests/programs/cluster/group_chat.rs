@@ -190,7 +190,9 @@ impl Member {
                 *last += 1;
             }
             "change" if field("state") == "done" => tally.commits.extend(event["id"].as_u64()),
-            "change" | "delivery" if ["refused", "failed"].contains(&field("state")) => bail!("it has failed"),
+            "change" | "delivery" if ["refused", "failed"].contains(&field("state")) => {
+                bail!("it has failed")
+            }
             "notice" => ensure!(!BROKEN.contains(&field("code")), "something was lost"),
             "typing" => tally.saw_typing.extend([self.alias.clone()]),
             _ => {}

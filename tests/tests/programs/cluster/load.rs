@@ -75,7 +75,11 @@ impl Load {
     }
 
     /// Like [`Load::start`], with the part of the store for each writer and its reader.
-    pub(super) async fn start_between(cluster: &Cluster, per_second: u64, parts: [[u8; 2]; NODES]) -> Result<Self> {
+    pub(super) async fn start_between(
+        cluster: &Cluster,
+        per_second: u64,
+        parts: [[u8; 2]; NODES],
+    ) -> Result<Self> {
         let mut load = Self { devices: Vec::new(), tasks: JoinSet::new(), pauses: BTreeMap::new() };
         let urls: Vec<_> = cluster.nodes.iter().map(|node| node.process.http_url()).collect();
         let burst = per_second * u64::from(TICK.subsec_millis()) / 1000 / NODES as u64;

@@ -34,7 +34,9 @@ impl Cluster {
 
     pub(super) async fn watch_writers(&self) -> Result<()> {
         for Place { server, schema } in &self.places {
-            self.servers[*server].sql(&format!("SET ROLE posthouse; SET search_path = {schema}; {WATCH}")).await?;
+            self.servers[*server]
+                .sql(&format!("SET ROLE posthouse; SET search_path = {schema}; {WATCH}"))
+                .await?;
         }
         Ok(())
     }
@@ -50,13 +52,20 @@ impl Cluster {
     }
 
     /// Waits until each part has a node, and these nodes are as wanted. Returns them by the numbers of the parts.
-    pub(super) async fn until_holders(&self, what: &str, are_wanted: impl Fn(&[usize]) -> bool) -> Result<Vec<usize>> {
+    pub(super) async fn until_holders(
+        &self,
+        what: &str,
+        are_wanted: impl Fn(&[usize]) -> bool,
+    ) -> Result<Vec<usize>> {
         until(what, async || {
             let mut holders = Vec::new();
             for Place { server, schema } in &self.places {
-                let text = format!("SELECT l.node FROM {schema}.lease l, {schema}.owner WHERE until > now() AND fence = term");
+                let text = format!(
+                    "SELECT l.node FROM {schema}.lease l, {schema}.owner WHERE until > now() AND fence = term"
+                );
                 let name = self.servers[*server].sql(&text).await?;
-                let Some(node) = self.nodes.iter().position(|node| node.link.address().to_string() == name) else {
+                let Some(node) = self.nodes.iter().position(|node| node.link.address().to_string() == name)
+                else {
                     return Ok(None);
                 };
                 holders.push(node);

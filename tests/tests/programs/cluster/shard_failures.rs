@@ -77,7 +77,8 @@ async fn kills_and_freezes_lose_double_and_garble_nothing() -> Result<()> {
             sleep(Duration::from_micros(rng.random_range(0..1_000_000))).await;
             let survive = Box::pin(async {
                 fault.inflict(cluster, &mut load).await?;
-                let name = format!("the {} of {:?}", if fault.freezes { "freeze" } else { "death" }, fault.victim);
+                let name =
+                    format!("the {} of {:?}", if fault.freezes { "freeze" } else { "death" }, fault.victim);
                 tokio::try_join!(load.recovers(&name), chat.until_flowing())
             });
             survive.await.with_context(|| format!("{fault:?}"))?;
@@ -119,7 +120,8 @@ impl Fault {
     }
 
     async fn at_server(self, cluster: &mut Cluster, load: &mut Load, at: usize) -> Result<()> {
-        let lengths = cluster.nodes.iter().map(|node| node.process.log_length()).collect::<Result<Vec<_>>>()?;
+        let lengths =
+            cluster.nodes.iter().map(|node| node.process.log_length()).collect::<Result<Vec<_>>>()?;
         match self.freezes {
             true => cluster.servers[at].freeze().await?,
             false => cluster.servers[at].kill().await?,
@@ -129,7 +131,9 @@ impl Fault {
         } else {
             until("the loss of a lease", async || {
                 let mut nodes = cluster.nodes.iter().zip(&lengths);
-                let has_lost = nodes.any(|(node, from)| node.process.has_logged(*from, &["cannot take over"]).unwrap_or(false));
+                let has_lost = nodes.any(|(node, from)| {
+                    node.process.has_logged(*from, &["cannot take over"]).unwrap_or(false)
+                });
                 Ok(has_lost.then_some(()))
             })
             .await?;
@@ -150,7 +154,8 @@ impl Fault {
 
 /// Waits for new messages between the shards that are not on a server.
 async fn until_others_go_on(cluster: &Cluster, load: &mut Load, server: usize) -> Result<()> {
-    let is_healthy = |pair: &usize| PAIRS[*pair].iter().all(|shard| cluster.places[usize::from(*shard)].server != server);
+    let is_healthy =
+        |pair: &usize| PAIRS[*pair].iter().all(|shard| cluster.places[usize::from(*shard)].server != server);
     let (healthy, before): (Vec<_>, _) = ((0..PAIRS.len()).filter(is_healthy).collect(), load.seen());
     ensure!(!healthy.is_empty(), "all pairs depend on server {server}");
     load.until("messages between healthy shards", |now| {

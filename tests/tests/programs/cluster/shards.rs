@@ -42,7 +42,8 @@ async fn a_late_lane_of_the_owner_refuses_no_committer_and_lets_no_revoked_devic
         // Each part has a node of its own, and each socket is at its shard.
         let holders = cluster.until_spread().await?;
         let owner = &cluster.nodes[holders[0]];
-        let (alice, bob) = (cluster.register(holders[1], "alice", 1).await?, cluster.register(holders[2], "bob", 2).await?);
+        let (alice, bob) =
+            (cluster.register(holders[1], "alice", 1).await?, cluster.register(holders[2], "bob", 2).await?);
         let mut pair = Box::pin(DevicePair::of(alice, bob, RoomId::new([7; 32]), Suite::Classic)).await?;
         pair.alice.url = owner.process.http_url();
         pair.alice.link_another().await?;
@@ -77,7 +78,9 @@ async fn commit_and_send(DevicePair { alice, bob, at_alice, at_bob }: &mut Devic
     loop {
         match bob.next(|item| matches!(item, Delivery::Decided(_) | Delivery::Message(_))).await?.1 {
             Delivery::Decided(item) => drop(at_bob.apply(&mut bob.keys, &item.decided.commit)?),
-            Delivery::Message(item) if at_bob.open(&mut bob.keys, &item.body)?.content == b"at once" => return Ok(()),
+            Delivery::Message(item) if at_bob.open(&mut bob.keys, &item.body)?.content == b"at once" => {
+                return Ok(());
+            }
             other => bail!("Bob got {other:?}"),
         }
     }
