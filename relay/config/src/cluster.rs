@@ -1,5 +1,6 @@
 //! `[store]` and `[cluster]`: the store in PostgreSQL, and several nodes that share it.
 
+use std::collections::BTreeMap;
 use std::net::{Ipv6Addr, SocketAddr};
 use std::path::PathBuf;
 
@@ -11,6 +12,8 @@ use super::form::Form;
 
 /// Minimum length of the secret, characters.
 const MIN_SECRET: usize = 32;
+/// Maximum length of the name of a server, characters.
+const MAX_SERVER_NAME: usize = 32;
 
 /// The store, before validation.
 #[derive(Clone, Default, PartialEq, Serialize, Deserialize)]
@@ -22,11 +25,13 @@ pub struct StoreConfig {
     pub password_file: Option<PathBuf>,
     /// A file with the secret that all nodes share.
     pub secret_file: Option<PathBuf>,
+    /// The databases for shards, by their names.
+    pub servers: Option<BTreeMap<String, String>>,
 }
 
 impl std::fmt::Debug for StoreConfig {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        // The URL may contain a password.
+        // The URLs may contain passwords.
         f.debug_struct("StoreConfig").field("secret_file", &self.secret_file).finish_non_exhaustive()
     }
 }
@@ -52,18 +57,41 @@ pub struct ClusterSettings {
 
 impl StoreConfig {
     pub(super) fn settings(&self, form: &mut Form) -> Option<Postgres> {
-        let url = self.url.as_deref().filter(|url| !url.trim().is_empty())?;
+        let Some(url) = self.url.as_deref().filter(|url| !url.trim().is_empty()) else {
+            if self.servers.as_ref().is_some_and(|servers| !servers.is_empty()) {
+                form.wrong(
+                    "store.servers",
+                    "an SQLite store has no shards",
+                    "set store.url, or remove [store.servers]",
+                );
+            }
+            return None;
+        };
         let password =
             self.password_file.as_ref().and_then(|path| Secret::read("store.password_file", path, form));
-        let secret = self.secret(form);
-        let found = Postgres::new(
-            url,
-            password.as_ref().map(|password| password.0.as_str()),
-            secret.as_ref().map_or("", |secret| &secret.0),
-        );
-        found
-            .map_err(|why| form.wrong("store.url", why, "use the form postgres://user@host:5432/database"))
-            .ok()
+        let (password, secret) = (password.as_ref().map(|password| password.0.as_str()), self.secret(form));
+        let read = |key: &str, url: &str, password: Option<&str>, form: &mut Form| {
+            Postgres::new(url, password, secret.as_ref().map_or("", |secret| &secret.0))
+                .map_err(|why| form.wrong(key, why, "use the form postgres://user@host:5432/database"))
+                .ok()
+        };
+        let (database, mut servers) = (read("store.url", url, password, form), BTreeMap::new());
+        for (name, url) in self.servers.iter().flatten() {
+            if is_server_name(name) {
+                let server = read(
+                    &format!("store.servers.{name}"),
+                    url,
+                    password.filter(|_| !has_password(url)),
+                    form,
+                );
+                servers.extend(server.map(|server| (name.clone(), server)));
+            } else {
+                // The name is not repeated, because it may be a URL in the wrong place.
+                let fix = format!("use 1 to {MAX_SERVER_NAME} letters, digits, hyphens and underscores");
+                form.wrong("store.servers", "the name of a server is not valid", &fix);
+            }
+        }
+        database.map(|database| database.with_servers(servers))
     }
 
     fn secret(&self, form: &mut Form) -> Option<Secret> {
@@ -85,6 +113,17 @@ impl StoreConfig {
         }
         Some(secret)
     }
+}
+
+fn is_server_name(name: &str) -> bool {
+    (1..=MAX_SERVER_NAME).contains(&name.len())
+        && name.bytes().all(|letter| letter.is_ascii_alphanumeric() || matches!(letter, b'-' | b'_'))
+}
+
+/// Checks whether a database URL contains a password.
+fn has_password(url: &str) -> bool {
+    let authority = url.split(['/', '?']).nth(2).unwrap_or_default();
+    authority.rsplit_once('@').is_some_and(|(user, _)| user.contains(':'))
 }
 
 impl ClusterConfig {
@@ -122,5 +161,60 @@ fn with_brackets(address: &str) -> String {
     match address.rsplit_once(':') {
         Some((host, port)) if host.parse::<Ipv6Addr>().is_ok() => format!("[{host}]:{port}"),
         _ => address.to_owned(),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::{Loaded, load};
+
+    const SERVERS: &str = "[store.servers]\none = 'postgres://u:hunter2@one/db'\ntwo = 'postgres://u@two/db'";
+
+    /// Loads a configuration with a database and more lines. Also returns its shared settings, or its problems.
+    fn loaded(more: &str, environment: &[(&str, &str)]) -> Result<(Loaded, String), String> {
+        let folder = tempfile::tempdir().unwrap();
+        let file = folder.path().join("relay.toml");
+        std::fs::write(folder.path().join("secret"), "s".repeat(MIN_SECRET)).unwrap();
+        let text = format!(
+            "domain = 'a.example'\n[store]\nurl = 'postgres://u@owner/db'\nsecret_file = 'secret'\n{more}"
+        );
+        std::fs::write(&file, text).unwrap();
+        let environment = environment.iter().map(|(name, value)| ((*name).to_owned(), (*value).to_owned()));
+        let loaded = load(Some(&file), environment, Vec::new()).map_err(|problems| problems.to_string())?;
+        let shared = loaded.config.settings().map_err(|problems| problems.to_string())?.shared();
+        Ok((loaded, shared))
+    }
+
+    #[test]
+    fn servers_come_from_the_file_or_the_environment_and_only_their_names_are_shown() {
+        let variable = r#"{one="postgres://u:hunter2@one/db", two="postgres://u@two/db"}"#;
+        for found in [loaded(SERVERS, &[]), loaded("", &[("POSTHOUSE_STORE_SERVERS", variable)])] {
+            let (loaded, shared) = found.unwrap();
+            assert!(shared.contains("store.servers = one, two\n"), "{shared}");
+            assert!(!format!("{loaded:?} {:?} {shared}", loaded.shown()).contains("hunter2"));
+        }
+    }
+
+    #[test]
+    fn a_wrong_server_is_refused_without_its_password() {
+        for wrong in [
+            "[store.servers]\none = 'mysql://u:hunter2@one/db'",
+            "[store.servers]\n'postgres://u:hunter2@one/db' = 'one'",
+            "[store.servers]\none = ['postgres://u:hunter2@one/db']",
+            "servers = 'postgres://u:hunter2@one/db'",
+            "servers = ['postgres://u:hunter2@one/db']",
+        ] {
+            let problem = loaded(wrong, &[]).unwrap_err();
+            assert!(problem.contains("store.servers") && !problem.contains("hunter2"), "{problem}");
+        }
+        let problem = loaded(SERVERS, &[("POSTHOUSE_STORE_URL", "")]).unwrap_err();
+        assert!(problem.contains("an SQLite store has no shards"), "{problem}");
+    }
+
+    #[test]
+    fn only_the_user_of_a_url_has_a_password() {
+        assert!(has_password("postgres://u:p@one:1,two:2/db"));
+        assert!(!has_password("postgres://u@one:1/db") && !has_password("postgres://one:1/db?host=/a:b@c"));
     }
 }

@@ -25,11 +25,16 @@ pub(super) const DAY_MS: u64 = 24 * 60 * 60 * 1000;
 pub(super) const MIB: u64 = 1024 * 1024;
 
 /// Keys whose values are secret, or may contain a secret.
-pub(super) const SECRETS: [&str; 4] = ["codes.command", "codes.webhook", "http.metrics_token", "store.url"];
+pub(super) const SECRETS: [&str; 5] =
+    ["codes.command", "codes.webhook", "http.metrics_token", "store.servers", "store.url"];
 
 /// Returns whether the value of a key may be secret.
 pub(super) fn is_secret(key: &str) -> bool {
-    SECRETS.contains(&key)
+    // The entries of a table or a list have keys below its own.
+    SECRETS
+        .iter()
+        .filter_map(|secret| key.strip_prefix(*secret))
+        .any(|rest| rest.is_empty() || rest.starts_with('.'))
 }
 
 /// The whole configuration, before validation.

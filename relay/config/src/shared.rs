@@ -13,6 +13,7 @@ impl Settings {
             StorageConfig::S3(bucket) => format!("s3://{}/{}", bucket.bucket, bucket.prefix),
         };
         let issuer = self.sign_in.as_ref().map(|sign_in| sign_in.issuer.clone());
+        let servers: Vec<_> = self.postgres.iter().flat_map(|database| database.server_names()).collect();
         let settings = [
             ("registration", self.registration.name().to_owned()),
             ("public_url", self.public_url.clone().unwrap_or_default()),
@@ -27,6 +28,7 @@ impl Settings {
             ("media.max_file_mb", (media.max_file / MIB).to_string()),
             ("media.quota_mb_per_account", (media.quota / MIB).to_string()),
             ("media.total_gb", (media.total / MIB / 1024).to_string()),
+            ("store.servers", servers.join(", ")),
         ];
         settings.map(|(key, value)| format!("{key} = {value}\n")).concat()
     }

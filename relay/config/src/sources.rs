@@ -303,10 +303,10 @@ fn environment_value(key: &str, text: String) -> FigmentValue {
     }
 }
 
-/// Returns whether a key takes a number, a boolean or a list.
+/// Returns whether a key takes a number, a boolean, a list or a table.
 fn is_typed(key: &str) -> bool {
     // These have no default that shows their type.
-    matches!(key, "media.days" | "media.path_style")
+    matches!(key, "media.days" | "media.path_style" | "store.servers")
         || KEYS.get(key).is_some_and(|default| !default.is_string() && !default.is_null())
 }
 
@@ -490,7 +490,7 @@ mod tests {
         for (key, _) in KEYS.iter().filter(|(_, default)| default.is_null()) {
             let name = format!("{ENV_PREFIX}{}", key.replace('.', "_").to_uppercase());
             let takes = |value: &str| load(None, [(name.clone(), value.to_owned())], Vec::new()).is_ok();
-            assert!(takes("5") || takes("true"), "{name}");
+            assert!(takes("5") || takes("true") || takes("{a=b}"), "{name}");
         }
     }
 }

@@ -30,3 +30,7 @@ CREATE TABLE open_ends (
     parts bigint NOT NULL,
     PRIMARY KEY (room, epoch)
 ) WITH (vacuum_truncate = false);
+
+-- This table exists only here. It lists the schemas of shards that `posthouse-relay migrate --shards` has replaced or not yet finished,
+-- until it has dropped them.
+CREATE TABLE unused_shards (name text PRIMARY KEY, server text);

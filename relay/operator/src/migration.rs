@@ -1,4 +1,4 @@
-//! Moves the store of a stopped relay to PostgreSQL, or back.
+//! Moves the store of a stopped relay to PostgreSQL or back, or into other shards.
 //!
 //! Two relays of one domain would sign contradictions. So the old place is closed before the new one opens. A move
 //! that fails leaves the store where it was. One that was interrupted is completed by repeating it.
@@ -8,8 +8,10 @@ use std::path::{Path, PathBuf};
 
 use posthouse_relay_config::Settings;
 use posthouse_relay_store::durable::{make_folder, sync_folder, write_new};
-use posthouse_relay_store::{Postgres, STORE_FILE, STORE_FILES, Store, StoreError, remove_postgres_mark};
-use posthouse_spec::Domain;
+use posthouse_relay_store::{
+    KeyFiles, Postgres, Resharded, STORE_FILE, STORE_FILES, Store, StoreError, remove_postgres_mark,
+};
+use posthouse_spec::{Domain, Millis};
 use serde::Serialize;
 
 use super::key_files::{self, failed};
@@ -60,7 +62,7 @@ pub async fn to_postgres(settings: &Settings, database: &Postgres) -> Result<Mov
 ///
 /// # Errors
 /// A node runs, the folder has a store, or something cannot be read or written.
-pub async fn to_sqlite(settings: &Settings, database: &Postgres) -> Result<Moved, StoreError> {
+pub async fn to_sqlite(settings: &Settings, database: &Postgres, now: Millis) -> Result<Moved, StoreError> {
     let (data, domain, file) = (&settings.data, &settings.domain, settings.data.join(STORE_FILE));
     let _lock = Store::create_and_hold(data)?;
     if Store::must_exist(data).is_ok() {
@@ -79,7 +81,7 @@ pub async fn to_sqlite(settings: &Settings, database: &Postgres) -> Result<Moved
     }
     let id = fs::read_to_string(&id_file).map_err(failed(&id_file))?;
     database.retire(domain, &id, |files| key_files::load(data, files)).await?;
-    let rows = match Box::pin(export(database, domain, data)).await {
+    let rows = match Box::pin(export(database, domain, data, now)).await {
         Ok(rows) => rows,
         Err(error) => {
             // Frees the disk. The next attempt removes what remains.
@@ -103,11 +105,27 @@ pub async fn to_sqlite(settings: &Settings, database: &Postgres) -> Result<Moved
     Ok(Moved { rows, file })
 }
 
+/// Splits the store in PostgreSQL into a number of shards, or joins it if that is 1.
+///
+/// # Errors
+/// A node runs, the store is in the data folder, or something cannot be read or written.
+pub async fn to_shards(
+    settings: &Settings,
+    database: &Postgres,
+    count: u8,
+    now: Millis,
+) -> Result<Resharded, StoreError> {
+    let data = &settings.data;
+    let _lock = Store::create_and_hold(data)?;
+    let check_keys = |files: &KeyFiles| key_files::check(data, files).map(drop);
+    Box::pin(database.reshard(&settings.domain, count, data, now, check_keys)).await
+}
+
 /// Copies the store into a data folder. Returns the number of rows. After an error the folder has no store.
-async fn export(database: &Postgres, domain: &Domain, data: &Path) -> Result<u64, StoreError> {
+async fn export(database: &Postgres, domain: &Domain, data: &Path, now: Millis) -> Result<u64, StoreError> {
     let (arriving, file) = (data.join(ARRIVING), data.join(STORE_FILE));
     make_folder(&arriving).map_err(failed(&arriving))?;
-    let (rows, _) = database.export(domain, &arriving).await?;
+    let (rows, _) = database.export(domain, &arriving, now).await?;
     // The log of an earlier database would damage this one.
     for leftover in STORE_FILES.map(|name| data.join(name)).iter().filter(|path| path.exists()) {
         fs::remove_file(leftover).map_err(failed(leftover))?;

@@ -42,6 +42,7 @@
 //! | `rooms` | rooms, rosters, commits, tickets, forks |
 //! | `queues` | mailboxes, lanes to and from other relays, slots, mailbags, expiry |
 //! | `shards` | a store that is split into parts: copies, and the lanes between the parts |
+//! | `reshape` | joins the parts of a store, and splits it anew |
 //! | `blobs` | files: which ones, for whom, until when; usage by account, and refused files |
 //! | `administration` | tokens of administrators, and what they have changed |
 //! | `upkeep` | the last backup, damage of files, the claim to the place for files |
@@ -71,6 +72,7 @@ pub mod peers;
 pub mod people;
 pub mod postgres;
 pub mod queues;
+mod reshape;
 pub mod rooms;
 pub mod shards;
 #[cfg(test)]
@@ -108,6 +110,8 @@ pub use self::peers::traffic::{IncomingLaneStats, OutgoingLaneStats};
 pub use self::postgres::database::Postgres;
 pub use self::postgres::key_files::KeyFiles;
 pub use self::postgres::lease::{Candidate, Lease, LeaseHolder};
+pub use self::postgres::reshard::Resharded;
+pub use self::postgres::shards::ShardPlace;
 pub use self::queues::cursors::LanePosition;
 pub use self::queues::inbound::{InboundItem, InboundOutcome};
 pub use self::queues::large_items::{ItemPart, LargeItem, NextItems};

@@ -140,7 +140,7 @@ async fn fill(
 ) -> Result<(BackupDescription, Losses), BackupError> {
     match &settings.postgres {
         Some(database) => {
-            key_files::write(folder, &Box::pin(database.export(&settings.domain, folder)).await?.1)?
+            key_files::write(folder, &Box::pin(database.export(&settings.domain, folder, now)).await?.1)?
         }
         None => Store::copy(&settings.data, &folder.join(STORE_FILE)).await?,
     }

@@ -131,7 +131,7 @@ enum Command {
     /// Create, verify or restore a backup.
     #[command(subcommand)]
     Backup(backup::BackupCommand),
-    /// Move the store to PostgreSQL, or back to SQLite. The relay must be stopped.
+    /// Move the store to PostgreSQL or back to SQLite, or split it into shards. The relay must be stopped.
     Migrate(migrate::MigrateArgs),
     /// List other relays, allow or deny them, or diagnose a connection.
     #[command(subcommand)]

@@ -47,7 +47,7 @@ pub struct Postgres {
     pub(super) verifies_in_part: bool,
     secret: Arc<Zeroizing<[u8; 32]>>,
     /// Further servers for shards, by their names in the configuration.
-    others: Arc<BTreeMap<String, Self>>,
+    pub(super) others: Arc<BTreeMap<String, Self>>,
     /// Whether this is the schema of a shard.
     pub(super) is_shard: bool,
 }
@@ -117,6 +117,11 @@ impl Postgres {
     #[must_use]
     pub fn with_servers(self, servers: BTreeMap<String, Self>) -> Self {
         Self { others: Arc::new(servers), ..self }
+    }
+
+    /// Returns the names of the further servers.
+    pub fn server_names(&self) -> impl Iterator<Item = &str> {
+        self.others.keys().map(String::as_str)
     }
 
     /// Returns the database of a shard: a schema on a named server, or on this one.

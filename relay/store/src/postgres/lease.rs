@@ -13,7 +13,9 @@ use tokio_util::task::AbortOnDropHandle;
 
 use super::database::Postgres;
 use super::key_files::{self, KeyFiles};
+use super::reshard::RESHARDING;
 use super::schema;
+use super::shards::RETIRED;
 use crate::engine::columns::{Row, sql};
 use crate::engine::commit::commit;
 use crate::engine::error::StoreError;
@@ -242,6 +244,14 @@ pub(super) fn check_active(state: &str) -> Result<(), StoreError> {
         "active" => return Ok(()),
         "arriving" => {
             "the move to this database was interrupted: repeat `posthouse-relay migrate --to postgres`"
+        }
+        RESHARDING => {
+            "the shards of the store are being replaced: wait for the end of `posthouse-relay migrate --shards N`, or repeat it if it \
+             was interrupted"
+        }
+        RETIRED => {
+            "this shard was closed by `posthouse-relay migrate`: restart this node; if that does not help, stop all nodes and run \
+             `posthouse-relay migrate --shards N`"
         }
         _ => {
             "the store was moved from this database to SQLite: on that machine, repeat `posthouse-relay migrate --to sqlite` \

@@ -109,7 +109,7 @@ impl World {
             "SELECT name FROM sqlite_master WHERE type = 'table' AND name NOT LIKE 'sqlite_%' \
              AND name <> '_sqlx_migrations'",
             "SELECT tablename FROM pg_tables WHERE schemaname = current_schema() \
-             AND tablename NOT IN ('lease', 'nodes', 'node_settings', 'key_files')",
+             AND tablename NOT IN ('lease', 'nodes', 'node_settings', 'key_files', 'unused_shards')",
         ))
         .await
     }

@@ -5,7 +5,7 @@ use std::path::Path;
 use posthouse_relay_rules::quota::Quotas;
 use posthouse_tests::postgres::{PostgresServer, SECRET};
 
-use super::support::{lease, own};
+use super::support::{NOW, lease, own};
 use crate::{Postgres, Store, StoreCallbacks};
 
 const TABLES: [&str; 3] = ["code_key", "mark_key", "wake_key"];
@@ -46,7 +46,7 @@ async fn postgresql_has_no_key_in_clear_and_each_key_survives_moves_and_upgrades
     assert_hidden(&server, &original).await;
     database.activate(&own()).await.unwrap();
     assert_eq!(keys(take_over(&database).await).await, original);
-    database.export(&own(), second.path()).await.unwrap();
+    database.export(&own(), second.path(), NOW).await.unwrap();
     assert_eq!(keys(on_sqlite(second.path()).await).await, original);
 
     // As an older program has left them.

@@ -188,7 +188,7 @@ impl World {
     pub(super) async fn copy(&self) -> Copy {
         let exported = tempfile::tempdir().unwrap();
         let folder = match self.store.postgres() {
-            Some(database) => database.export(&own(), exported.path()).await.map(|_| &exported).unwrap(),
+            Some(database) => database.export(&own(), exported.path(), NOW).await.map(|_| &exported).unwrap(),
             None => &self.folder,
         };
         FILES.map(|file| std::fs::read(folder.path().join(file)).ok())
