@@ -55,7 +55,7 @@ impl Ephemerals {
     }
 
     /// Delivers an ephemeral that another part of the store has checked.
-    pub(crate) async fn from_part(&self, ephemeral: EphemeralPush) {
+    pub(crate) async fn deliver_from_part(&self, ephemeral: EphemeralPush) {
         if let Some(roster) = self.roster(ephemeral.room).await {
             self.deliver(&roster, None, &ephemeral);
         }
