@@ -9,12 +9,13 @@ use futures::future::{BoxFuture, LocalBoxFuture};
 use parking_lot::Mutex;
 use posthouse_relay_rules::mailbox::MailboxKey;
 use posthouse_relay_rules::quota::Quotas;
-use posthouse_spec::{AccountId, Domain, Millis, SlotChange};
+use posthouse_spec::{AccountId, Domain, Millis};
 use tokio::sync::mpsc;
 use tokio::task::JoinHandle;
 use tokio_util::sync::CancellationToken;
 
 use super::accounts::checked_chains::CheckedChains;
+use super::accounts::greeting::Greeting;
 use super::engine::cache::{Caches, Needs};
 use super::engine::conn::Conn;
 use super::engine::data_folder::FolderLock;
@@ -57,7 +58,7 @@ pub(crate) struct Lookups {
     /// Start and reason of each suspension.
     pub(crate) suspensions: Lookup<AccountId, (Millis, Option<String>)>,
     pub(crate) shut_devices: Lookup<MailboxKey, ()>,
-    pub(crate) last_slots: Lookup<MailboxKey, SlotChange>,
+    pub(crate) greetings: Lookup<MailboxKey, Greeting>,
 }
 
 struct Inner {

@@ -87,6 +87,7 @@ pub use self::accounts::cards::CardOutcome;
 pub use self::accounts::checked_chains::SHORT_CHAIN;
 pub use self::accounts::data::AccountData;
 pub use self::accounts::deletions::{DeleteOutcome, DeletedAccount, Deletion};
+pub use self::accounts::greeting::Greeting;
 pub use self::accounts::invites::InviteRow;
 pub use self::accounts::notices::{NoticeRow, ReportRow};
 pub use self::accounts::statistics::{AccountCount, AccountFilter, DeviceCount, RelayCount};

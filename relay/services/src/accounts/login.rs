@@ -94,7 +94,14 @@ impl Accounts {
                 format!("the login is not signed by its device: {fault}"),
             )
         })?;
-        self.ensure_active(who).await
+        // Opening the session checks the rest, so only a refusal needs more reads.
+        let account =
+            self.0.store.account(&who.account).await.map_err(store_failed("looking up an account"))?;
+        if account.is_some_and(|account| account.is_active(&who.device)) {
+            Ok(())
+        } else {
+            self.ensure_active(who).await
+        }
     }
 
     async fn ensure_active(&self, who: MailboxKey) -> ApiResult<()> {
@@ -163,7 +170,6 @@ impl Accounts {
         rand::rng().fill_bytes(secret.as_mut());
         let kept = self.0.store.put_session(now, sha256(secret.as_ref()), who, expires).await;
         if kept.map_err(store_failed("opening a session"))? == SessionOutcome::NotActive {
-            // The device was revoked, or its account suspended, after the account was read.
             self.ensure_active(who).await?;
             self.ensure_at_home(&who.account).await?;
             self.ensure_not_shut_out(who).await?;

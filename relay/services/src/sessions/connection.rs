@@ -138,16 +138,12 @@ async fn handshake(
         .ok_or_else(Disconnect::shutting_down)?;
     let now = (context.clock)();
     let outcome = context.store.hello(who, &hello).await.map_err(|error| failed(&error))?;
+    let greeting = context.store.greeting(who).await.map_err(|error| failed(&error))?;
     // It may have begun since the session was checked.
-    if context.store.suspension(&who.account).await.map_err(|error| failed(&error))?.is_some()
-        || context.store.is_shut(who).await.map_err(|error| failed(&error))?
-    {
+    if greeting.is_barred {
         return Err(Disconnect::suspended());
     }
-    let stored_slots = match hello.slots {
-        Some(_) => Some(context.store.last_slot(who).await.map_err(|error| failed(&error))?),
-        None => None,
-    };
+    let stored_slots = hello.slots.map(|_| greeting.last_slot);
     let slots = stored_slots.max(connected.side_queue().map(SideQueue::last_change));
     let ready = match outcome {
         HelloOutcome::Ready { accepted, acked, head } => {
@@ -162,12 +158,7 @@ async fn handshake(
                 slots,
                 colleagues: context.colleagues,
                 link_page: Some(true),
-                name: match permit.name.take() {
-                    Some(name) => Some(*name),
-                    None => {
-                        context.store.assigned_name(&who.account).await.map_err(|error| failed(&error))?
-                    }
-                },
+                name: permit.name.take().map(|name| *name).or(greeting.name),
                 slot_leaves: Some(MAX_SLOT_LEAVES as u64),
             }
         }

@@ -67,7 +67,9 @@ async fn receive(exchange: &Exchange, from: Part) -> anyhow::Result<()> {
         for frame in frames {
             match frame {
                 Frame::Parcel(parcel) => parcels.push(parcel),
-                Frame::Ephemeral(body) => ephemerals.deliver_from_part(EphemeralPush::from_cbor(&body)?).await,
+                Frame::Ephemeral(body) => {
+                    ephemerals.deliver_from_part(EphemeralPush::from_cbor(&body)?).await
+                }
                 Frame::Ack(_) => {}
             }
         }

@@ -11,6 +11,7 @@ mod created_rooms;
 pub(crate) mod data;
 pub(crate) mod deletions;
 pub(crate) mod devices;
+pub(crate) mod greeting;
 pub(crate) mod invites;
 pub(crate) mod key_packages;
 pub(crate) mod leaving;

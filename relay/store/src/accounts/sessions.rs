@@ -20,6 +20,7 @@ macro_rules! is_shut {
          AND (s.id = d.id OR (d.id > s.shut AND d.let_in = 0)))"
     };
 }
+pub(super) use is_shut;
 
 const SESSIONS: LookupStatement<[u8; 32], Session> = LookupStatement {
     batch: Batch {
@@ -68,7 +69,7 @@ impl Store {
         who: MailboxKey,
         expires: Millis,
     ) -> Result<SessionOutcome, StoreError> {
-        self.write(move |tx| Box::pin(async move { tx.put_session(now, token_hash, who, expires).await }))
+        self.queue(move |tx| Box::pin(async move { tx.put_session(now, token_hash, who, expires).await }))
             .await
     }
 

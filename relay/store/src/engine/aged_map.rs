@@ -42,8 +42,8 @@ impl<K: Hash + Eq, V> AgedMap<K, V> {
         self.entries.insert(key, (self.uses, value)).map(|(_, value)| value)
     }
 
-    pub(crate) fn remove(&mut self, key: &K) {
-        self.entries.remove(key);
+    pub(crate) fn remove(&mut self, key: &K) -> Option<V> {
+        self.entries.remove(key).map(|(_, value)| value)
     }
 
     pub(crate) fn clear(&mut self) {

@@ -140,6 +140,13 @@ impl RoomEntry {
         }
     }
 
+    /// Returns the room in its next epoch. The caller must know that the same accounts are muted.
+    pub(crate) fn advanced(mut self, hub: Domain, context: RoomContext, roster: Roster) -> Self {
+        // Late messages are mostly of the epoch that has just ended. Older rosters of a huge group would take much memory.
+        self.past = HashMap::from_iter([(self.epoch, Arc::clone(&self.roster))]);
+        Self { hub, context, epoch: self.epoch.next(), roster: Arc::new(roster), ..self }
+    }
+
     /// Checks whether a local device receives the messages of the room.
     pub(crate) fn delivers_to(&self, who: &MailboxKey) -> bool {
         !self.closed && !self.muted.contains(&who.account) && !self.excluded.contains(who)

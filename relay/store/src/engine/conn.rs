@@ -22,11 +22,13 @@ pub(crate) struct Conn {
     /// and this node must not write.
     fence: i64,
     open: bool,
+    /// Whether the open transaction has a savepoint.
+    has_savepoint: bool,
 }
 
 impl Conn {
     pub(crate) fn new(inner: Connection, fence: i64) -> Self {
-        Self { inner: Some(inner), fence, open: false }
+        Self { inner: Some(inner), fence, open: false, has_savepoint: false }
     }
 
     fn inner(&mut self) -> Result<&mut Connection, StoreError> {
@@ -63,9 +65,19 @@ impl Conn {
             if rows.first().map(|row| row.row_id(0)).transpose()? != Some(self.fence) {
                 return Err(StoreError::Fenced);
             }
-            self.open = true;
+            (self.open, self.has_savepoint) = (true, false);
         }
         self.inner()
+    }
+
+    /// Begins the savepoint `part`, and releases the one before in the same round trip.
+    pub(crate) async fn begin_savepoint(&mut self) -> Result<(), StoreError> {
+        self.tx().await?;
+        let text = match std::mem::replace(&mut self.has_savepoint, true) {
+            true => "RELEASE part; SAVEPOINT part",
+            false => "SAVEPOINT part",
+        };
+        self.inner()?.script(text).await.map(drop).map_err(StoreError::sql("begin a savepoint"))
     }
 
     /// Checks whether a transaction is open.

@@ -23,6 +23,11 @@ impl SharedRosters {
         self.0.read().get(room).map(|(_, roster)| Arc::clone(roster))
     }
 
+    /// Returns the roster of an epoch, if that is the current one.
+    pub(crate) fn of_epoch(&self, room: &RoomId, epoch: Epoch) -> Option<Arc<Roster>> {
+        self.0.read().get(room).filter(|(current, _)| *current == epoch).map(|(_, roster)| Arc::clone(roster))
+    }
+
     pub(crate) fn epoch(&self, room: &RoomId) -> Option<Epoch> {
         self.0.read().get(room).map(|(epoch, _)| *epoch)
     }
@@ -62,9 +67,9 @@ impl RoomCache {
         self.entries.insert(room, entry);
     }
 
-    pub(crate) fn remove(&mut self, room: &RoomId) {
+    pub(crate) fn remove(&mut self, room: &RoomId) -> Option<RoomEntry> {
         self.rosters.0.write().remove(room);
-        self.entries.remove(room);
+        self.entries.remove(room)
     }
 
     pub(crate) fn clear(&mut self) {

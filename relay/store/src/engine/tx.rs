@@ -208,18 +208,14 @@ impl Tx {
         self.shared.has_unsettled.store(self.journal_in_use || !self.lane_acks.is_empty(), Ordering::Release);
     }
 
-    /// Begins a savepoint, so that a job can fail alone.
+    /// Begins a savepoint, so that a job can fail alone. It ends with the next one, or with the transaction.
     pub(crate) async fn begin_savepoint(&mut self) -> Result<(), StoreError> {
         // The journal must contain the changes before the savepoint.
         self.conn.tx().await?;
         self.seal_parcels();
         self.write_pending().await?;
         self.savepoint = self.notifications.savepoint(self.journal.next_generation());
-        self.run("SAVEPOINT part", "begin a savepoint").await
-    }
-
-    pub(crate) async fn release_savepoint(&mut self) -> Result<(), StoreError> {
-        self.run("RELEASE part", "release a savepoint").await
+        self.conn.begin_savepoint().await
     }
 
     pub(crate) async fn roll_back_to_savepoint(&mut self) -> Result<(), StoreError> {
@@ -228,7 +224,6 @@ impl Tx {
         self.caches.next_item = next_item;
         self.notifications.roll_back_to(self.savepoint);
         self.run("ROLLBACK TO part", "roll back to a savepoint").await?;
-        self.run("RELEASE part", "release a savepoint").await?;
         self.journal.restore_generation(self.savepoint.next_generation);
         self.journal.replay(self.conn.tx().await?).await
     }

@@ -536,10 +536,6 @@ impl Tx {
             return job.run(self).await;
         }
         self.begin_savepoint().await?;
-        if job.run(self).await.is_ok() {
-            self.release_savepoint().await
-        } else {
-            self.roll_back_to_savepoint().await
-        }
+        if job.run(self).await.is_ok() { Ok(()) } else { self.roll_back_to_savepoint().await }
     }
 }

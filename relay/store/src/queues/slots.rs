@@ -17,14 +17,13 @@ use posthouse_spec::client::socket::SlotPush;
 use posthouse_spec::envelope::SlotItem;
 use posthouse_spec::limits::MAX_SLOT_LEAVES;
 use posthouse_spec::slot::SlotKind;
-use posthouse_spec::{AccountId, DeviceId, Domain, Epoch, Millis, RoomId, SlotChange, SlotTag, SlotVersion};
+use posthouse_spec::{Domain, Epoch, Millis, RoomId, SlotChange, SlotTag, SlotVersion};
 use sqlx::AssertSqlSafe;
 
 use crate::engine::cache::{Needs, SlotCounters, SlotEntry};
 use crate::engine::columns::{Row, sql};
 use crate::engine::error::StoreError;
 use crate::engine::items::octets;
-use crate::engine::lookup::LookupStatement;
 use crate::engine::query::Query;
 use crate::engine::record::SlotRow;
 use crate::engine::rows::{Batch, limit};
@@ -50,28 +49,8 @@ macro_rules! visible {
         )
     };
 }
+pub(crate) use visible;
 pub(crate) const VISIBLE: &str = visible!("?1", "?2", "?3");
-
-const LAST_SLOTS: LookupStatement<MailboxKey, SlotChange> = LookupStatement {
-    batch: Batch {
-        head: concat!(
-            "SELECT column1, column2, (SELECT coalesce(max(s.change), 0) ",
-            visible!("wanted.column1", "wanted.column2", "0"),
-            ") FROM (VALUES"
-        ),
-        row: "(?,?)",
-        tail: ") AS wanted",
-        doing: "find the last slot of a device",
-    },
-    bind: |query, who| query.bind(who.account.as_bytes().as_slice()).bind(who.device.as_bytes().as_slice()),
-    read: |row| {
-        let who = MailboxKey {
-            account: row.fixed(0, AccountId::from_slice)?,
-            device: row.fixed(1, DeviceId::from_slice)?,
-        };
-        Ok((who, SlotChange(row.number(2)?)))
-    },
-};
 
 const SLOTS_OF_DEVICES: Batch = Batch {
     head: "DELETE FROM slots WHERE room = ? AND device IN (SELECT d.id FROM (VALUES",
@@ -191,14 +170,6 @@ impl Store {
             .await
             .map_err(StoreError::sql("read the slots of a device"))?;
         rows.iter().take(most).map(push).collect()
-    }
-
-    /// Returns the last change that [`Store::slots_after`] would return, or 0.
-    ///
-    /// # Errors
-    /// The database cannot be read.
-    pub async fn last_slot(&self, who: MailboxKey) -> Result<SlotChange, StoreError> {
-        Ok(self.lookups().last_slots.find(self.readers(), &LAST_SLOTS, who).await?.unwrap_or_default())
     }
 
     /// Deletes the slots that were last written before a time.

@@ -502,7 +502,19 @@ impl Tx {
         if let Some(group_info) = invited.or(advance.entrance.as_deref()) {
             self.write_group_info(state, group_info).await?;
         }
-        self.caches.rooms.remove(&room);
+        // In a direct chat, other members may mean other blocks.
+        let has_same_blocks =
+            state.context.kind != RoomKind::Direct || change.joined.is_empty() && change.left.is_empty();
+        if let Some(entry) = self.caches.rooms.remove(&room)
+            && stays
+            && has_same_blocks
+            && entry.context.kind == state.context.kind
+        {
+            self.caches.rooms.insert(
+                room,
+                entry.advanced(state.hub().clone(), state.context.clone(), state.roster.clone()),
+            );
+        }
         self.copy_room(room).await?;
         self.send_decision(now, advance, &old).await?;
         let without = match &advance.invitation {

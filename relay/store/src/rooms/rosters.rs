@@ -48,6 +48,9 @@ impl Store {
         epoch: Epoch,
         device: &DeviceId,
     ) -> Result<Option<RosterEntry>, StoreError> {
+        if let Some(roster) = self.shared().rosters.of_epoch(&room, epoch) {
+            return Ok(roster.entry(device).cloned());
+        }
         let row = of_members!("account, device, home", "AND device = ?3", room, epoch)
             .bind(device.as_bytes().to_vec())
             .fetch_optional(self.readers())
@@ -94,6 +97,9 @@ impl Store {
     /// # Errors
     /// The database cannot be read.
     pub async fn relays_of(&self, room: RoomId, epoch: Epoch) -> Result<Vec<Domain>, StoreError> {
+        if let Some(roster) = self.shared().rosters.of_epoch(&room, epoch) {
+            return Ok(roster.relays());
+        }
         let rows = of_members!("DISTINCT home", "", room, epoch)
             .fetch_all(self.readers())
             .await

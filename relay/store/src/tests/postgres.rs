@@ -274,8 +274,8 @@ async fn many_devices_share_their_statements_after_a_takeover() {
     );
     let suspensions = join_all(people.iter().map(|person| store.suspension(&person.who.account))).await;
     assert!(suspensions.into_iter().all(|found| found.unwrap().is_none()));
-    let slots = join_all(people.iter().map(|person| store.last_slot(person.who))).await;
-    assert!(slots.into_iter().all(|last| last.unwrap() == SlotChange(0)));
+    let slots = join_all(people.iter().map(|person| store.greeting(person.who))).await;
+    assert!(slots.into_iter().all(|greeting| greeting.unwrap().last_slot == SlotChange(0)));
     let statements = meter.statements();
     assert!(statements < few, "{statements} statements to check the devices");
 

@@ -60,7 +60,7 @@ async fn the_highest_version_wins_and_is_seen_by_the_others() {
     assert!(world.puts(&world.alice, slot(1, 3, "third")).await);
     assert_eq!(bodies(&world.sees(&world.anna, seen[0].change.0).await), ["third"]);
     assert_eq!(
-        world.store.last_slot(world.anna.who).await.unwrap(),
+        world.store.greeting(world.anna.who).await.unwrap().last_slot,
         world.sees(&world.anna, 0).await[0].change
     );
     // No device can take another one's slot, but a new vault replaces its own.
