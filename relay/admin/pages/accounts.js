@@ -33,7 +33,7 @@ export async function accountsPage(search = '', after = '') {
           cell: (entry) => h('span', {}, entry.full_name && h('div', {}, entry.full_name), addressCell(entry)),
         },
         {heading: 'devices', cell: ({devices}) => devices, isNumber: true},
-        {heading: 'queued', cell: ({waiting}) => waiting, isNumber: true},
+        {heading: 'queued', cell: ({waiting}) => waiting ?? 'unknown', isNumber: true},
         {heading: 'files', cell: filesCell, isNumber: true},
         {heading: 'last seen', cell: ({active}) => formatDay(active)},
       ],

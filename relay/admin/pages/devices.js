@@ -33,7 +33,7 @@ export function devices({account: name, alias, each}, reload) {
         {heading: 'status', cell: deviceState},
         {heading: 'linked', cell: linkedCell},
         {heading: 'last used', cell: lastUsed},
-        {heading: 'queued', cell: ({waiting}) => waiting, isNumber: true},
+        {heading: 'queued', cell: ({waiting}) => waiting ?? 'unknown', isNumber: true},
       ],
       actions: (device) => button(device.shut_out ? 'Let in' : 'Shut out', () => toggle(device)),
     }),
@@ -43,6 +43,7 @@ export function devices({account: name, alias, each}, reload) {
 /** @param {DeviceSummary} device */
 function deviceState({shut_out, waits_to_be_let_in, connected}) {
   if (shut_out) return h('b', {}, waits_to_be_let_in ? 'waits to be let in' : 'shut out');
+  if (connected === null) return 'unknown';
   return connected ? 'connected' : 'not connected';
 }
 

@@ -21,3 +21,4 @@ mod plural;
 pub mod ready;
 pub mod rooms;
 mod scim;
+mod shards;

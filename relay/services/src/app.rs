@@ -15,8 +15,8 @@ use crate::blobs::Blobs;
 use crate::budget::shares::Shares;
 use crate::budget::{MemoryBudget, Turns};
 use crate::calls::Calls;
-use crate::cluster::routes::Routes;
 use crate::hub::RoomService;
+use crate::inquiries::Inquiries;
 use crate::network::Network;
 use crate::registration::Registrar;
 use crate::sessions::SessionContext;
@@ -55,8 +55,8 @@ pub struct App {
     pub sockets: Arc<SessionContext>,
     /// The store.
     pub store: Store,
-    /// The ways to the shards, if the store has any. They have the mailboxes, connections and wake-ups then.
-    pub shards: Option<Routes>,
+    /// Questions about mailboxes, connections and wake-ups. If the store has shards, only those know the answers.
+    pub inquiries: Inquiries,
     /// The connection to other relays.
     pub network: Network,
     /// Limits for requests.
@@ -146,6 +146,7 @@ handles! {
     wakes: Wakes,
     sockets: Arc<SessionContext>,
     store: Store,
+    inquiries: Inquiries,
     network: Network,
     reception: RequestIntake,
     operation: MetricsAccess,

@@ -11,7 +11,7 @@
 //! [`wake`] tells devices that are not connected that something waits, directly or through a [`gateway`], which
 //! runs as a process of its own. [`acme`] gets the relay's certificate. With a store in PostgreSQL, only the owner runs
 //! the services, and [`cluster`] carries requests and sockets to it. If the store has [`shards`], each of those runs the
-//! sessions and wake-ups of its accounts.
+//! sessions and wake-ups of its accounts, and the owner makes [`inquiries`] about them.
 #![cfg(target_os = "linux")]
 
 pub mod accounts;
@@ -27,6 +27,7 @@ pub mod federation;
 pub mod gateway;
 pub mod http;
 pub mod hub;
+pub mod inquiries;
 pub mod metrics;
 pub mod neighbours;
 pub mod network;

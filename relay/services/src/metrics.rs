@@ -37,7 +37,7 @@ pub const CODES: &str = "posthouse_codes_total";
 pub const WAKES: &str = "posthouse_wakes_total";
 /// Largest part of a limit that is used, from 0 to 1: connections, waiting writes, or CPU.
 pub const LOAD: &str = "posthouse_load";
-/// Open WebSocket connections of clients.
+/// Connected devices whose mailboxes this process has.
 pub const SOCKETS: &str = "posthouse_sockets";
 /// Open WebSocket connections of clients at this node.
 pub const NODE_SOCKETS: &str = "posthouse_node_sockets";
@@ -45,6 +45,12 @@ pub const NODE_SOCKETS: &str = "posthouse_node_sockets";
 pub const OWNER: &str = "posthouse_owner";
 /// Times that this node became the owner.
 pub const TAKEOVERS: &str = "posthouse_takeovers_total";
+/// 1 if this node holds a shard and serves its devices, otherwise 0, by shard.
+pub const SHARD_HELD: &str = "posthouse_shard_held";
+/// Parcels that wait on a lane between two parts of the store, by `from` and `to`.
+pub const SHARD_LANE_PARCELS: &str = "posthouse_shard_lane_parcels";
+/// Time that the oldest of these parcels has waited, in seconds.
+pub const SHARD_LANE_OLDEST: &str = "posthouse_shard_lane_oldest_seconds";
 /// Accepted submits.
 pub const ACCEPTED: &str = "posthouse_submits_accepted_total";
 /// Refused submits, by reason.
@@ -149,7 +155,6 @@ const OWNER_GAUGES: &[&str] = &[
     PEERS_DIALLING,
     PEER_CONNECTED,
     PEER_TREATMENT,
-    SOCKETS,
 ];
 
 /// Histogram buckets for durations, seconds.
@@ -262,10 +267,13 @@ fn describe() {
         Unit::Count,
         "Connections closed because of their number or their buffers."
     );
-    describe_gauge!(SOCKETS, Unit::Count, "Open WebSocket connections of clients.");
+    describe_gauge!(SOCKETS, Unit::Count, "Connected devices whose mailboxes this process has.");
     describe_gauge!(NODE_SOCKETS, Unit::Count, "Open WebSocket connections of clients at this node.");
     describe_gauge!(OWNER, "1 if this node is the owner, otherwise 0.");
     describe_counter!(TAKEOVERS, Unit::Count, "Times that this node became the owner.");
+    describe_gauge!(SHARD_HELD, "1 if this node holds the shard and serves its devices, otherwise 0.");
+    describe_gauge!(SHARD_LANE_PARCELS, Unit::Count, "Parcels that wait for a shard or for the owner.");
+    describe_gauge!(SHARD_LANE_OLDEST, Unit::Seconds, "Time that the oldest parcel has waited for a shard or for the owner.");
     describe_counter!(ACCEPTED, Unit::Count, "Accepted submits.");
     describe_counter!(REFUSED, Unit::Count, "Refused submits, by reason.");
     describe_counter!(PUSHED, Unit::Count, "Mailbox items sent to devices.");
@@ -422,7 +430,7 @@ mod tests {
         metrics::with_local_recorder(&recorder, || {
             let lane = metrics::gauge!(LANE_OLDEST, "relay" => "b.example", "peer" => "b.example", "class" => "control");
             lane.set(34);
-            metrics::gauge!(SOCKETS).set(2);
+            metrics::gauge!(LANES_READY).set(2);
             metrics::gauge!(OWNER).set(0);
             forget_gauges(&recorder.handle(), OWNER_GAUGES);
             assert_eq!(series(), [format!("{OWNER} 0")].into());

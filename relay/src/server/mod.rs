@@ -4,11 +4,13 @@
 //! A process has `ports`, and `services`, which answer at them. On SQLite the services run as long as the process. On
 //! PostgreSQL the process is a `node`: it runs them only while it is the owner, and its ports lead to whichever node is.
 //! If the store has shards, a node also runs the `mailboxes` of each `shard` that it holds, and `balance` says which ones it should.
+//! `held` has the metrics of all that it holds.
 
 mod balance;
 mod certificates;
 mod connection_limit;
 mod error;
+mod held;
 mod listen;
 mod load;
 mod log_filter;
@@ -148,7 +150,7 @@ async fn start_single(process: &Process, services: &mut Services, tls: PortTls) 
     let storage = ChunkStorage::open(&process.settings.media.storage).await?;
     let started = Box::pin(services.start(ports.ready(process), storage, None)).await?;
     let (sessions, store) = (services.mailboxes.sessions.clone(), services.store.clone());
-    tasks::measure_load(&process.tasks, &process.stop, move || (sessions.used(), store.queue_used()));
+    tasks::measure_load(process, move || (sessions.used(), store.queue_used()));
     ports.serve(process, started.routers)?;
     Ok(started.ready)
 }

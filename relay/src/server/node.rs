@@ -18,13 +18,14 @@ use posthouse_relay_services::cluster::tls::NodeTls;
 use posthouse_relay_services::cluster::{downloads, forward, link, unread};
 use posthouse_relay_services::http;
 use posthouse_relay_services::metrics::{OWNER, TAKEOVERS, forget_owner_gauges};
-use posthouse_relay_store::{Candidate, Lease, LeaseHolder, Part, Postgres, Store, StoreError};
+use posthouse_relay_store::{Candidate, Lease, LeaseHolder, Part, Postgres, StoreError};
 use tokio::sync::{oneshot, watch};
 use tokio::time::{Instant, sleep, timeout};
 use tokio_util::task::TaskTracker;
 
 use super::balance::Balance;
 use super::error::StartError;
+use super::held::HeldParts;
 use super::ports::{Ports, Routers};
 use super::process::Process;
 use super::services::{Services, Started};
@@ -56,8 +57,7 @@ struct ClusterNode {
     balance: Arc<Mutex<Balance>>,
     storage: ChunkStorage,
     ready: watch::Sender<Ready>,
-    /// The store, while this node is the owner.
-    store: watch::Sender<Option<Store>>,
+    held: HeldParts,
 }
 
 /// Starts a node. It runs until the process stops.
@@ -84,18 +84,16 @@ pub(super) async fn start(
         balance: Arc::new(Mutex::new(Balance::new(name.clone()))),
         name,
         tls,
+        held: HeldParts::new(routes.shards()),
         routes,
         storage: ChunkStorage::open(&settings.media.storage).await?,
         ready: watch::Sender::new(ports.ready(process)),
-        store: watch::Sender::new(None),
     });
     let sockets =
         Sockets::new(node.routes.clone(), settings.http.max_connections, stop.clone(), tasks.clone());
     ports.serve(process, node.routers(&sockets))?;
-    let store = node.store.subscribe();
-    tasks::measure_load(tasks, stop, move || {
-        (sockets.used(), store.borrow().as_ref().map_or(0.0, Store::queue_used))
-    });
+    let held = node.held.clone();
+    tasks::measure_load(process, move || (sockets.used(), held.measure()));
     let (failure, failed) = oneshot::channel();
     tasks.spawn(Arc::clone(&node).report().boxed());
     tasks.spawn(Arc::clone(&node).run(not_before, failure).boxed());
@@ -169,6 +167,7 @@ impl ClusterNode {
             tls: self.tls.clone(),
             routes: self.routes.clone(),
             balance: Arc::clone(&self.balance),
+            held: self.held.clone(),
             next_move: Mutex::new(Instant::now()),
         }
     }
@@ -178,8 +177,11 @@ impl ClusterNode {
         let mut clients = forward(Port::Clients)
             .merge(sockets.router())
             .merge(http::router_of_process(self.process.metrics.clone()));
+        let mut control = forward(Port::Control).merge(control::server::router_of_process(Arc::clone(&self.process.config)));
         if self.routes.shards() > 0 {
             clients = clients.merge(forward::to_shards(&self.routes));
+            // The owner's metrics no longer describe the whole relay.
+            control = control.merge(control::server::router_of_metrics(self.process.metrics.clone()));
         }
         // With redirects the bytes pass no node at all.
         if matches!(&self.process.settings.media.storage, StorageConfig::S3(bucket) if !bucket.redirect) {
@@ -188,8 +190,7 @@ impl ClusterNode {
         Routers {
             clients: unread::limited(clients, Arc::clone(&self.process.metrics.proxies)),
             admin: forward(Port::Admin),
-            control: forward(Port::Control)
-                .merge(control::server::router_of_process(Arc::clone(&self.process.config))),
+            control,
         }
     }
 
@@ -301,7 +302,7 @@ impl ClusterNode {
         ];
         let requests = TaskTracker::new();
         self.ready.send_replace(ready);
-        self.store.send_replace(Some(services.store.clone()));
+        let held = self.held.add(&services.store);
         metrics::gauge!(OWNER).set(1);
         metrics::counter!(TAKEOVERS).increment(1);
         let route = self
@@ -311,7 +312,7 @@ impl ClusterNode {
         self.process.stop.run_until_cancelled(services.join()).await;
         drop(route);
         metrics::gauge!(OWNER).set(0);
-        self.store.send_replace(None);
+        drop(held);
         requests.close();
         if timeout(link::DRAIN, requests.wait()).await.is_err() {
             tracing::debug!(left = requests.len(), "some requests are cut off; their clients repeat them");

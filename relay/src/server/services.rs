@@ -28,6 +28,7 @@ use posthouse_relay_services::federation::host::RelayHost;
 use posthouse_relay_services::federation::mailbags::MailbagService;
 use posthouse_relay_services::http;
 use posthouse_relay_services::hub::RoomService;
+use posthouse_relay_services::inquiries::Inquiries;
 use posthouse_relay_services::network::Network;
 use posthouse_relay_services::registration::{Codes, Registrar, SignIn};
 use posthouse_relay_services::sessions::Ephemerals;
@@ -204,7 +205,7 @@ impl Services {
         let mailbag_keys = mailbags.keys();
         mailbags.spawn(&self.network, bags_host, &self.tasks, &self.stop);
         tasks::exchange_digests(&self.tasks, &self.stop, &digests, settings.peers.gossip_interval());
-        let app = App { shards, ..self.app(accounts, rooms, blobs, wakes, self.calls(&ready)) };
+        let app = self.app(accounts, rooms, blobs, wakes, self.calls(&ready), shards.clone());
         let peers = listen::with_peer_id(&peers, &keys.node.public());
         let client_url = announcement.client_url.clone();
         let ready = Ready { peers, ..ready };
@@ -233,6 +234,7 @@ impl Services {
                 rules: self.rules.clone(),
                 network: Some(app.network.clone()),
                 sessions: Some(self.mailboxes.sessions.clone()),
+                inquiries: app.inquiries.clone(),
                 blobs: Some(app.blobs.clone()),
                 client_url: client_url.into(),
                 files_quota: settings.media.limits.quota,
@@ -261,7 +263,7 @@ impl Services {
             control: control::server::router(state),
         };
         let for_shards =
-            app.shards.clone().map(|routes| self.exchange(routes).start().merge(identity.router()));
+            shards.map(|routes| self.exchange(routes).start().merge(identity.router()));
         Ok(Started {
             ready,
             routers,
@@ -344,7 +346,8 @@ impl Services {
         Calls::new(issuer, Arc::clone(clock))
     }
 
-    fn app(&self, accounts: Accounts, rooms: RoomService, blobs: Blobs, wakes: Wakes, calls: Calls) -> App {
+    fn app(&self, accounts: Accounts, rooms: RoomService, blobs: Blobs, wakes: Wakes, calls: Calls, shards: Option<Routes>) -> App {
+        let sockets = self.mailboxes.context(&self.store, self.ephemerals.clone(), None);
         App {
             accounts,
             registrar: self.registrar(),
@@ -352,8 +355,8 @@ impl Services {
             blobs,
             wakes,
             calls,
-            sockets: self.mailboxes.context(&self.store, self.ephemerals.clone(), None),
-            shards: None,
+            inquiries: Inquiries::new(Arc::clone(&sockets), shards),
+            sockets,
             store: self.store.clone(),
             network: self.network.clone(),
             reception: RequestIntake::behind(self.process.settings.http.trusted_proxies.clone()),

@@ -10,9 +10,9 @@ use posthouse_relay_services::cluster::link;
 use posthouse_relay_services::cluster::owner::{Owner, OwnerRoutes, Port, Route};
 use posthouse_relay_services::cluster::routes::Routes;
 use posthouse_relay_services::cluster::tls::NodeTls;
-use posthouse_relay_services::http;
 use posthouse_relay_services::sessions::Ephemerals;
 use posthouse_relay_services::shards::{CatchUp, Exchange, WakeIdentity};
+use posthouse_relay_services::{http, inquiries};
 use posthouse_relay_store::{Candidate, Layout, Lease, LeaseHolder, Part, Postgres, Store, StoreError};
 use tokio::sync::watch;
 use tokio::time::{Instant, sleep, timeout};
@@ -21,6 +21,7 @@ use tokio_util::task::TaskTracker;
 
 use super::balance::Balance;
 use super::error::StartError;
+use super::held::HeldParts;
 use super::mailboxes::Mailboxes;
 use super::node::{POLL, RETRY, keep_links};
 use super::process::Process;
@@ -41,6 +42,7 @@ pub(super) struct ShardNode {
     pub(super) tls: NodeTls,
     pub(super) routes: Routes,
     pub(super) balance: Arc<Mutex<Balance>>,
+    pub(super) held: HeldParts,
     /// The earliest time at which the node gives up a shard.
     pub(super) next_move: Mutex<Instant>,
 }
@@ -206,7 +208,7 @@ impl Shard {
         stop: &CancellationToken,
         tasks: &TaskTracker,
     ) -> Result<End, StartError> {
-        let ShardNode { process, routes, name, .. } = &*self.node;
+        let ShardNode { process, routes, name, held, .. } = &*self.node;
         let wakes = mailboxes.start_wakes(store, &WakeIdentity::fetch(routes).await).await?;
         let (ephemerals, catch_up) =
             (Ephemerals::new(mailboxes.sessions.clone(), store.clone(), None), CatchUp::default());
@@ -225,12 +227,17 @@ impl Shard {
             tasks: tasks.clone(),
         };
         tasks::tend_mailboxes(tasks, stop, &app.sockets, process.settings.retention_ms);
-        let for_nodes = http::router_of_shard_for_nodes(app.clone()).merge(exchange.start());
+        let for_nodes = http::router_of_shard_for_nodes(app.clone()).merge(exchange.start()).merge(inquiries::router(Arc::clone(&app.sockets)));
         let routers = vec![(Port::Clients, http::router_of_shard(app)), (Port::Nodes, for_nodes)];
         let _route = self.route.set(Route::Local(Arc::new(OwnerRoutes { routers, requests: tasks.clone() })));
         tracing::info!(node = name, "this node holds {}", self.part);
+        let serving = async {
+            catch_up.first().await;
+            let _held = held.add(store);
+            catch_up.expired().await;
+        };
         tokio::select! {
-            () = catch_up.expired() => {
+            () = serving => {
                 tracing::error!("{} has lost contact with the owner, and accepts nothing until it has caught up", self.part);
                 Ok(End::Lost)
             }

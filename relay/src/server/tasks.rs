@@ -26,6 +26,7 @@ use tokio_util::task::TaskTracker;
 use super::certificates;
 use super::certificates::{Certificates, CheckTrigger};
 use super::load::LoadMeter;
+use super::process::Process;
 
 /// Interval between two deletions of expired items.
 const SWEEP: Duration = Duration::from_secs(60 * 60);
@@ -84,12 +85,8 @@ pub(super) fn spawn(tasks: &TaskTracker, stop: &CancellationToken, app: &App, re
         }
     }));
 
-    let (blobs, store, clock, recorder) =
-        (app.blobs.clone(), app.store.clone(), Arc::clone(&app.clock), app.operation.recorder.clone());
+    let (blobs, store, clock) = (app.blobs.clone(), app.store.clone(), Arc::clone(&app.clock));
     tasks.spawn(every(GAUGES, stop.clone(), move || {
-        if let Some(recorder) = &recorder {
-            recorder.run_upkeep();
-        }
         let (blobs, store, now) = (blobs.clone(), store.clone(), clock());
         async move {
             read_lags(&store, now).await;
@@ -199,14 +196,14 @@ pub(super) fn check_neighbours(tasks: &TaskTracker, stop: &CancellationToken, ap
     }));
 }
 
-/// Starts to measure the load. `used` returns the used parts of the connections and of the queue of writes.
-pub(super) fn measure_load(
-    tasks: &TaskTracker,
-    stop: &CancellationToken,
-    used: impl Fn() -> (f64, f64) + Send + 'static,
-) {
-    let mut load = LoadMeter::default();
-    tasks.spawn(every(GAUGES, stop.clone(), move || {
+/// Starts to measure the load, and to keep the histograms small. `used` returns the used parts of the connections and of the queue of
+/// writes.
+pub(super) fn measure_load(process: &Process, used: impl Fn() -> (f64, f64) + Send + 'static) {
+    let (mut load, recorder) = (LoadMeter::default(), process.metrics.recorder.clone());
+    process.tasks.spawn(every(GAUGES, process.stop.clone(), move || {
+        if let Some(recorder) = &recorder {
+            recorder.run_upkeep();
+        }
         let (sockets, writes) = used();
         load.measure(sockets, writes);
         std::future::ready(())

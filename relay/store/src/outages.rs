@@ -1,10 +1,13 @@
-//! The last failure of each outside service, for `posthouse-relay status`.
+//! The last failure of each outside service and of each lane from another part, for `posthouse-relay status`.
 
+use std::collections::BTreeMap;
 use std::fmt::Display;
 use std::time::Duration;
 
 use parking_lot::{Mutex, MutexGuard};
 use tokio::time::Instant;
+
+use crate::shards::layout::Part;
 
 /// Time for which a failure counts if the service is not used again.
 const KEEP: Duration = Duration::from_secs(24 * 60 * 60);
@@ -20,12 +23,27 @@ pub struct Outages {
     pub sign_in: LastFailure,
     /// The push services.
     pub push: LastFailure,
+    interruptions: Mutex<BTreeMap<Part, String>>,
 }
 
 impl Outages {
     /// Returns the service that sends the codes of a channel, `email` or `phone`.
     pub fn codes(&self, channel: &str) -> &LastFailure {
         if channel == "email" { &self.mail } else { &self.phone }
+    }
+
+    /// Records why nothing can be received from another part, or with `None` that this works again.
+    pub fn set_interruption(&self, from: Part, why: Option<String>) {
+        let mut all = self.interruptions.lock();
+        match why {
+            Some(why) => all.insert(from, why),
+            None => all.remove(&from),
+        };
+    }
+
+    /// Returns why nothing can be received from another part, if that is so.
+    pub fn interruption(&self, from: Part) -> Option<String> {
+        self.interruptions.lock().get(&from).cloned()
     }
 }
 

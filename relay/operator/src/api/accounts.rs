@@ -7,6 +7,7 @@ use axum::Json;
 use axum::extract::{Path, Query, State};
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
+use posthouse_relay_services::inquiries::if_known;
 use posthouse_relay_services::wake::Subscription;
 use posthouse_relay_store::people::{PeopleFilter, Person, PersonKey};
 use posthouse_relay_store::{
@@ -42,8 +43,9 @@ pub struct AccountSummary {
     pub created: u64,
     /// Number of active devices.
     pub devices: u64,
-    /// Number of items queued for the account's devices.
-    pub waiting: u64,
+    /// Number of items queued for the account's devices. `null` if the account's shard does not answer.
+    #[schema(required)]
+    pub waiting: Option<u64>,
     /// Number of rooms. A deleted account remains in its rooms until the clients of other members
     /// remove it.
     pub rooms: u64,
@@ -243,7 +245,7 @@ impl AccountSummary {
             account: count.account.to_string(),
             created: count.created.0,
             devices: count.devices,
-            waiting: count.waiting,
+            waiting: None,
             rooms: count.rooms,
             files_bytes: count.files,
             files_quota: count.files_quota,
@@ -270,7 +272,7 @@ pub(super) fn routes() -> OpenApiRouter<Administration> {
 }
 
 impl Administration {
-    /// Finds an account by name, alias or id.
+    /// Finds an account by name, alias or id. Its waiting items are not counted, so this needs no shard.
     pub(super) async fn account(&self, which: &str) -> Result<(AccountId, AccountSummary), ControlFailure> {
         let wanted = which.trim().to_lowercase();
         let name = match wanted.parse::<Alias>() {
@@ -308,10 +310,15 @@ impl Administration {
 
     async fn summary(&self, account: AccountId) -> Result<Option<(AccountId, AccountSummary)>, StoreError> {
         let filter = AccountFilter { account: Some(account), ..AccountFilter::default() };
-        Ok(Box::pin(self.summaries(&filter)).await?.pop().map(|entry| (account, entry)))
+        Ok(Box::pin(self.summaries(&filter)).await?.pop())
     }
 
-    async fn summaries(&self, filter: &AccountFilter) -> Result<Vec<AccountSummary>, StoreError> {
+    /// Adds the number of waiting items.
+    async fn with_waiting(&self, (account, entry): (AccountId, AccountSummary)) -> Result<AccountSummary, StoreError> {
+        Ok(AccountSummary { waiting: self.inquiries.waiting(&[account]).await?.remove(&account), ..entry })
+    }
+
+    async fn summaries(&self, filter: &AccountFilter) -> Result<Vec<(AccountId, AccountSummary)>, StoreError> {
         let counted = self.store.count_accounts(filter).await?;
         let (Some(first), Some(last)) = (counted.first(), counted.last()) else { return Ok(Vec::new()) };
         let mut teams = self.store.teams_of_people(&first.name, &last.name).await?;
@@ -328,7 +335,7 @@ impl Administration {
         let summary = |count: AccountCount| {
             let person = people.get(&count.account).copied();
             let teams = person.and_then(|person| teams.remove(&person.id)).unwrap_or_default();
-            AccountSummary::new(self, count, person, teams)
+            (count.account, AccountSummary::new(self, count, person, teams))
         };
         Ok(counted.into_iter().map(summary).collect())
     }
@@ -336,7 +343,10 @@ impl Administration {
     /// Finds an account with its devices.
     pub(super) async fn account_detail(&self, which: &str) -> Result<AccountDetail, ControlFailure> {
         let (account, entry) = self.account(which).await?;
-        Ok(AccountDetail { entry, each: self.devices_of(account).await? })
+        let mailboxes = if_known(self.inquiries.mailboxes(account).await)?;
+        let waiting = mailboxes.as_ref().map(|all| all.iter().map(|(_, mailbox)| mailbox.waiting).sum());
+        let each = self.devices_of(account, mailboxes.as_deref()).await?;
+        Ok(AccountDetail { entry: AccountSummary { waiting, ..entry }, each })
     }
 
     /// Deletes the files of a deleted account. A stopped relay does that when it starts.
@@ -359,7 +369,8 @@ impl Administration {
 
     async fn changed(&self, account: AccountId) -> Reply<AccountSummary> {
         let found = self.summary(account).await.map_err(ControlFailure::failed)?;
-        found.map(|(_, entry)| Json(entry)).ok_or_else(|| ControlFailure::unknown("the account is gone"))
+        let found = found.ok_or_else(|| ControlFailure::unknown("the account is gone"))?;
+        Ok(Json(self.with_waiting(found).await?))
     }
 }
 
@@ -379,7 +390,11 @@ async fn list(
 ) -> Reply<Vec<AccountSummary>> {
     let AccountQuery { search, after, limit } = query;
     let filter = AccountFilter { account: None, search: search.to_lowercase(), after, limit };
-    Ok(Json(admin.summaries(&filter).await?))
+    let found = admin.summaries(&filter).await?;
+    let accounts: Vec<AccountId> = found.iter().map(|(account, _)| *account).collect();
+    let waiting = admin.inquiries.waiting(&accounts).await?;
+    let entries = found.into_iter().map(|(account, entry)| AccountSummary { waiting: waiting.get(&account).copied(), ..entry });
+    Ok(Json(entries.collect()))
 }
 
 /// Shows an account with its devices.
@@ -502,11 +517,13 @@ async fn set_quota(
 )]
 async fn export(State(admin): State<Administration>, Path(name): Path<String>) -> Reply<AccountExport> {
     let (account, entry) = admin.account(&name).await?;
+    let wakes = admin.inquiries.wake_settings(account).await?;
+    let entry = admin.with_waiting((account, entry)).await?;
     let data = admin.store.account_data(&account).await.map_err(ControlFailure::failed)?;
     let person = admin.store.person(PersonKey::Account(&account)).await?;
     let (external_id, scim) = person.map(|person| (person.external_id, person.scim)).unwrap_or_default();
-    let counts = admin.store.count_devices(&account).await?;
-    let last_used = |device| counts.iter().find(|count| count.device == device)?.used.map(|day| day.0);
+    let uses = admin.store.device_uses(&account).await?;
+    let last_used = |device| uses.iter().find(|found| found.device == device)?.used.map(|day| day.0);
     let sessions = |device| {
         let own = data.sessions.iter().filter(|(of, _)| *of == device);
         own.map(|(_, Millis(end))| *end).collect()
@@ -531,7 +548,7 @@ async fn export(State(admin): State<Administration>, Path(name): Path<String>) -
             .iter()
             .map(|(room, hub)| ExportedRoom { room: room.to_string(), hub: hub.to_string() })
             .collect(),
-        wakes: data.wakes.iter().filter_map(|(_, settings)| without_secret(settings)).collect(),
+        wakes: wakes.iter().map(String::as_str).filter_map(without_secret).collect(),
         sign_ins: data.identities.iter().map(|(issuer, subject)| format!("{issuer} {subject}")).collect(),
         reports: data
             .reports

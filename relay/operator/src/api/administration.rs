@@ -5,6 +5,7 @@ use std::sync::Arc;
 use posthouse_relay_config::{DirectorySettings, MailSettings, SignInSettings};
 use posthouse_relay_services::app::Clock;
 use posthouse_relay_services::blobs::Blobs;
+use posthouse_relay_services::inquiries::Inquiries;
 use posthouse_relay_services::network::Network;
 use posthouse_relay_services::sessions::Sessions;
 use posthouse_relay_store::Store;
@@ -22,8 +23,10 @@ pub struct Administration {
     pub rules: PeerRules,
     /// The connection to other relays, if the relay runs.
     pub network: Option<Network>,
-    /// The connected devices, if the relay runs.
+    /// Ends the connections and calls of devices, if the relay runs. Shards end their own, and only `inquiries` sees those.
     pub sessions: Option<Sessions>,
+    /// Questions about mailboxes, connections and wake-ups.
+    pub inquiries: Inquiries,
     /// The files of people, if the relay runs.
     pub blobs: Option<Blobs>,
     /// The base URL for clients, for links.

@@ -4,9 +4,10 @@ use std::collections::BTreeSet;
 
 use axum::Json;
 use axum::extract::State;
-use posthouse_relay_config::PemPair;
+use posthouse_relay_config::{PemPair, Problem};
 use posthouse_relay_services::acme::standing;
 use posthouse_relay_services::blobs::Tenure;
+use posthouse_relay_services::inquiries::{PartStatus, WakeFailures};
 use posthouse_relay_store::outages::Outage;
 use posthouse_relay_store::people::PeopleFilter;
 use posthouse_relay_store::{Store, StoreError, Upkeep};
@@ -21,6 +22,7 @@ use super::state::ControlState;
 use crate::backup::last_backup_of;
 use crate::obstacles::obstacles;
 use crate::plural::counted;
+use crate::shards::{self, Survey};
 
 /// Time that a message may wait for another relay, milliseconds.
 const MAX_LAG_MS: u64 = 10 * 60 * 1000;
@@ -64,11 +66,19 @@ impl Alarm {
         Self::new(sentence(what), sentence(fix))
     }
 
+    fn of_problem(problem: &Problem) -> Self {
+        Self::of_clauses(&problem.what, &problem.fix)
+    }
+
     fn of_outage(service: &str, Outage { why, at, times }: Outage) -> Self {
+        Self::of_failures(service, times, at.elapsed().as_secs(), &why)
+    }
+
+    fn of_failures(service: &str, times: u64, seconds_ago: u64, why: &str) -> Self {
         let times = if times == 1 { "once".to_owned() } else { format!("{times} times in a row") };
         let what = format!(
             "{service} has failed {times}, most recently {} min ago: {why}.",
-            at.elapsed().as_secs() / 60
+            seconds_ago / 60
         );
         Self::new(what, "See the log, and run `posthouse-relay doctor`.")
     }
@@ -99,12 +109,15 @@ async fn alarms(State(relay): State<ControlState>) -> Reply<Vec<Alarm>> {
              messages.",
         ));
     }
-    alarms.extend(Box::pin(database(&relay)).await);
+    let (databases, parts) = tokio::join!(Box::pin(database(&relay)), relay.app.inquiries.statuses());
+    alarms.extend(databases);
+    alarms.extend(shards::problems(&parts).iter().map(Alarm::of_problem));
     alarms.extend(certificate(&relay, now));
     let upkeep = store.upkeep().await.map_err(ControlFailure::failed)?;
     alarms.extend(backup(&relay, &upkeep, now));
     alarms.extend(files(&relay, &upkeep, now));
     alarms.extend(outages(&relay));
+    alarms.extend(wakes(&parts));
     alarms.extend(people(store).await?);
     alarms.extend(Box::pin(waiting_devices(store)).await?);
     for obstacle in relay.app.network.federation().iter().flat_map(obstacles) {
@@ -145,11 +158,13 @@ async fn database(relay: &ControlState) -> Vec<Alarm> {
             return vec![Alarm::new(format!("The database: {error}."), "Run `posthouse-relay doctor`.")];
         }
     };
+    let survey = if store.layout().owns_shards() { Survey::of(database, store.domain(), &health).await } else { Survey::default() };
+    let of_shards = survey.failures.iter().chain(&survey.urgent).map(Alarm::of_problem);
     let urgent = health.findings.iter().filter(|finding| finding.is_urgent);
     let urgent =
         urgent.map(|finding| Alarm::of_clauses(&format!("the database: {}", finding.what), finding.fix));
     let nodes = health.node_problems().into_iter().filter(|_| relay.is_cluster);
-    urgent.chain(nodes.map(|(what, fix)| Alarm::of_clauses(&what, fix))).collect()
+    urgent.chain(of_shards).chain(nodes.map(|(what, fix)| Alarm::of_clauses(&what, fix))).collect()
 }
 
 async fn people(store: &Store) -> Result<Vec<Alarm>, StoreError> {
@@ -274,7 +289,13 @@ fn outages(relay: &ControlState) -> impl Iterator<Item = Alarm> + use<> {
         ("Sending a code by email", outages.codes("email").outage()),
         ("Sending a code to a phone", outages.codes("phone").outage()),
         ("Single sign-on", outages.sign_in.outage()),
-        ("Waking a device", outages.push.outage().filter(|outage| outage.times >= MIN_PUSH_FAILURES)),
     ];
     services.into_iter().filter_map(|(service, outage)| Some(Alarm::of_outage(service, outage?)))
+}
+
+/// Each shard wakes its own devices. The one with the most failures stands for all.
+fn wakes(parts: &[PartStatus]) -> Option<Alarm> {
+    let failures = parts.iter().filter_map(|part| part.wake_failures.as_ref());
+    let WakeFailures { times, seconds_ago, why } = failures.max_by_key(|failures| failures.times)?;
+    (*times >= MIN_PUSH_FAILURES).then(|| Alarm::of_failures("Waking a device", *times, *seconds_ago, why))
 }

@@ -102,6 +102,7 @@ mod tests {
     use posthouse_relay_config::DirectorySettings;
     use posthouse_relay_store::{Store, StoreCallbacks};
     use posthouse_spec::Millis;
+    use posthouse_relay_services::inquiries::Inquiries;
     use tokio_util::sync::CancellationToken;
     use tower_service::Service as _;
 
@@ -118,6 +119,7 @@ mod tests {
             rules: PeerRules::new(store.clone(), None, Policy::Open),
             network: None,
             sessions: None,
+            inquiries: Inquiries::while_stopped(store.clone()),
             blobs: None,
             client_url: "https://a.example".into(),
             files_quota: 0,

@@ -1,6 +1,7 @@
 //! The devices of an account, as the help desk sees them. The relay does not know their names.
 
-use posthouse_relay_store::{MailboxKey, StoreError};
+use posthouse_relay_services::inquiries::MailboxState;
+use posthouse_relay_store::{DeviceUse, MailboxKey, StoreError};
 use posthouse_spec::account::{Event, EventBody};
 use posthouse_spec::{AccountId, DeviceId, Millis, PublicKey, Signed};
 use serde::{Deserialize, Serialize};
@@ -13,13 +14,15 @@ use super::administration::Administration;
 pub struct DeviceSummary {
     /// The device id.
     pub device: String,
-    /// Number of items queued for the device.
-    pub waiting: u64,
+    /// Number of items queued for the device. This, `bytes` and `connected` are `null` if the account's shard does not answer.
+    #[schema(required)]
+    pub waiting: Option<u64>,
     /// Size of the queued items, in bytes.
-    pub bytes: u64,
+    #[schema(required)]
+    pub bytes: Option<u64>,
     /// Whether the device is connected now.
     #[serde(default)]
-    pub connected: bool,
+    pub connected: Option<bool>,
     /// Whether the operator has shut out this device, or a device that could have linked it.
     #[serde(default)]
     pub shut_out: bool,
@@ -58,26 +61,25 @@ impl Addition {
 
 impl Administration {
     /// Returns the active devices of an account, in the order in which this relay has learnt of them.
-    pub(super) async fn devices_of(&self, account: AccountId) -> Result<Vec<DeviceSummary>, StoreError> {
-        let connected = self.sessions.as_ref().map(|live| live.devices_of(&account)).unwrap_or_default();
+    pub(super) async fn devices_of(&self, account: AccountId, mailboxes: Option<&[(DeviceId, MailboxState)]>) -> Result<Vec<DeviceSummary>, StoreError> {
         let shut = self.store.shut_devices(&account).await?;
         let additions: Vec<_> = self.store.chain(&account).await?.iter().filter_map(Addition::read).collect();
         let addition = |key: PublicKey| additions.iter().find(|added| PublicKey::from(added.device) == key);
         let mut devices = Vec::new();
-        for count in self.store.count_devices(&account).await? {
-            let device = count.device;
+        for DeviceUse { device, used } in self.store.device_uses(&account).await? {
+            let mailbox = mailboxes.map(|all| all.iter().find(|found| found.0 == device).map(|found| found.1).unwrap_or_default());
             let (added, shut_out) = (addition(device.into()), shut.contains(&device));
             devices.push(DeviceSummary {
                 device: device.to_string(),
-                waiting: count.waiting,
-                bytes: count.bytes,
-                connected: connected.contains(&device),
+                waiting: mailbox.map(|mailbox| mailbox.waiting),
+                bytes: mailbox.map(|mailbox| mailbox.bytes),
+                connected: mailbox.map(|mailbox| mailbox.connected),
                 shut_out,
                 waits_to_be_let_in: shut_out
                     && self.store.waits_to_be_let_in(MailboxKey { account, device }).await?,
                 linked: added.map(|added| added.at.0),
                 linked_by: added.and_then(|added| addition(added.signer)).map(|by| by.device.to_string()),
-                last_used: count.used.map(|day| day.0),
+                last_used: used.map(|day| day.0),
             });
         }
         Ok(devices)

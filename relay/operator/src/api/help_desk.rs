@@ -83,8 +83,8 @@ async fn set_access(
     // An id that was copied from an app has marks of direction around it.
     let start = device.replace(is_invisible_mark, "").trim().to_ascii_lowercase();
     let account = admin.living(&name).await?;
-    let mut devices = admin.store.count_devices(&account).await?;
-    devices.retain(|count| !start.is_empty() && count.device.to_string().starts_with(&start));
+    let mut devices = admin.store.device_uses(&account).await?;
+    devices.retain(|found| !start.is_empty() && found.device.to_string().starts_with(&start));
     let device = match &devices[..] {
         [found] => found.device,
         _ => start.parse::<DeviceId>().map_err(|_| {

@@ -4,6 +4,7 @@ use axum::http::StatusCode;
 use axum::http::header::CONTENT_TYPE;
 use axum::response::{IntoResponse, Response};
 use axum::{Extension, Json};
+use posthouse_relay_services::inquiries::InquiryError;
 use posthouse_relay_store::StoreError;
 use posthouse_relay_store::people::PersonConflict;
 use serde::{Deserialize, Serialize};
@@ -76,6 +77,15 @@ impl ControlFailure {
 impl From<StoreError> for ControlFailure {
     fn from(error: StoreError) -> Self {
         Self::failed(error)
+    }
+}
+
+impl From<InquiryError> for ControlFailure {
+    fn from(error: InquiryError) -> Self {
+        match error {
+            InquiryError::Store(error) => Self::failed(error),
+            InquiryError::Silent(..) => Self::unavailable(format!("{error}; run `posthouse-relay doctor`")),
+        }
     }
 }
 

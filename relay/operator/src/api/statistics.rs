@@ -2,6 +2,7 @@
 
 use axum::Json;
 use axum::extract::State;
+use posthouse_relay_services::inquiries::if_known;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use utoipa_axum::router::OpenApiRouter;
@@ -30,12 +31,13 @@ pub struct Statistics {
     pub active_month: u64,
     /// Active devices.
     pub devices: u64,
-    /// Devices that are connected now. `None` if the relay is not running.
+    /// Devices that are connected now. `null` if the relay is not running, or if a shard does not answer.
     pub connected: Option<u64>,
     /// Rooms with members on this relay.
     pub rooms: u64,
-    /// Items queued for devices.
-    pub waiting: u64,
+    /// Items queued for devices. `null` if a shard does not answer.
+    #[schema(required)]
+    pub waiting: Option<u64>,
     /// Size of the files of this relay's accounts, in bytes.
     pub files_bytes: u64,
     /// Size of the cached chunks of other relays' files, in bytes.
@@ -65,6 +67,7 @@ pub(super) fn routes() -> OpenApiRouter<Administration> {
 )]
 async fn statistics(State(admin): State<Administration>) -> Reply<Statistics> {
     let count = admin.store.count_all((admin.clock)()).await.map_err(ControlFailure::failed)?;
+    let totals = if_known(admin.inquiries.totals().await)?;
     let files = admin.store.blob_totals().await.map_err(ControlFailure::failed)?;
     let disk = rustix::fs::statvfs(admin.store.folder()).ok();
     Ok(Json(Statistics {
@@ -76,9 +79,9 @@ async fn statistics(State(admin): State<Administration>) -> Reply<Statistics> {
         active_week: count.active[1],
         active_month: count.active[2],
         devices: count.devices,
-        connected: admin.sessions.as_ref().map(|live| live.count() as u64),
+        connected: totals.filter(|_| admin.sessions.is_some()).map(|totals| totals.connected),
         rooms: count.rooms,
-        waiting: count.waiting,
+        waiting: totals.map(|totals| totals.waiting),
         files_bytes: files.kept,
         cached_bytes: files.cached,
         files_quota: admin.files_quota,

@@ -3,6 +3,7 @@
 use axum::Router;
 use axum::extract::DefaultBodyLimit;
 use axum::middleware::{from_fn_with_state, map_response};
+use posthouse_relay_services::app::MetricsAccess;
 use utoipa::openapi::OpenApi;
 use utoipa_axum::router::OpenApiRouter;
 
@@ -45,7 +46,6 @@ fn live_routes() -> OpenApiRouter<ControlState> {
         .merge(store::routes())
         .merge(storage::routes())
         .merge(keys::routes())
-        .merge(metrics::routes())
         .merge(peers::live_routes())
         .merge(doctor::routes())
         .merge(reach::routes())
@@ -60,6 +60,7 @@ pub(crate) fn local_routes() -> OpenApiRouter<Administration> {
 pub(crate) fn document(more: OpenApiRouter<Administration>) -> OpenApi {
     let mut document = stored_routes().merge(more).into_openapi();
     document.merge(live_routes().into_openapi());
+    document.merge(metrics::routes().into_openapi());
     document.merge(config::routes().into_openapi());
     document
 }
@@ -69,6 +70,7 @@ pub(crate) fn running(relay: ControlState, more: OpenApiRouter<Administration>) 
     let admin = relay.administration.clone();
     bind(stored_routes().merge(more), admin.clone())
         .merge(of_process(relay.config.clone()))
+        .merge(of_metrics(relay.app.operation.clone()))
         .merge(bind(live_routes(), relay))
         .fallback(|| async {
             ControlFailure::unknown(
@@ -92,6 +94,11 @@ pub(crate) fn stopped(admin: Administration) -> Router {
 /// Returns the router for what each node answers about itself: its configuration.
 pub(crate) fn of_process(slot: ConfigSlot) -> Router {
     bind(config::routes(), slot)
+}
+
+/// Returns the router for the metrics of this process.
+pub(crate) fn of_metrics(access: MetricsAccess) -> Router {
+    bind(metrics::routes(), access)
 }
 
 fn bind<S: Clone + Send + Sync + 'static>(routes: OpenApiRouter<S>, state: S) -> Router {

@@ -1,13 +1,16 @@
-//! The part of `posthouse-relay check` for a store in PostgreSQL: the database, and the nodes that use it.
+//! The part of `posthouse-relay check` for a store in PostgreSQL: the database, its shards, and the nodes that use it.
 
 use std::time::Duration;
 
 use futures::future::join_all;
 use posthouse_relay_config::{Problem, Settings};
 use posthouse_relay_services::cluster::tls::NodeTls;
-use posthouse_relay_store::Postgres;
+use posthouse_relay_services::inquiries::PartStatus;
+use posthouse_relay_store::{Health, Postgres};
 
+use crate::control::ControlClient;
 use crate::key_files;
+use crate::shards::{self, Survey};
 
 /// Maximum time to connect to a node.
 const TIMEOUT: Duration = Duration::from_secs(5);
@@ -39,6 +42,7 @@ pub(super) async fn check(
             "see the logs of the nodes",
         ));
     }
+    lines.push_str(&Box::pin(check_shards(settings, database, &health, problems, notes)).await);
     if settings.cluster.is_none() {
         return lines;
     }
@@ -60,6 +64,38 @@ pub(super) async fn check(
                 "open its port to all nodes, or correct its cluster.announce",
             ));
         }
+    }
+    lines
+}
+
+/// Adds what is wrong with the shards, if there are any. Returns a line for each.
+async fn check_shards(
+    settings: &Settings,
+    database: &Postgres,
+    owner: &Health,
+    problems: &mut Vec<Problem>,
+    notes: &mut Vec<Problem>,
+) -> String {
+    let survey = Survey::of(database, &settings.domain, owner).await;
+    problems.extend(survey.failures);
+    notes.extend(survey.urgent.into_iter().chain(survey.notes));
+    let is_running = !owner.nodes.is_empty();
+    if is_running && !survey.shards.is_empty() {
+        // The tables lack the newest positions of the lanes, so only the running parts can compare them.
+        let parts = async { ControlClient::on(&settings.data).await?.get::<Vec<PartStatus>>("/store/parts").await };
+        match parts.await {
+            Ok(parts) => notes.extend(shards::problems(&parts)),
+            Err(_) => notes.push(Problem::new(
+                "shards",
+                "the lanes between the shards were not examined, because no owner answers on this data folder",
+                "run this command on the machine of a running node",
+            )),
+        }
+    }
+    let mut lines = String::new();
+    for shard in &survey.shards {
+        let holder = shard.health.holder.as_deref().unwrap_or("no node");
+        lines.push_str(&format!("\n  {:14}{}, held by {holder}", shard.part.to_string(), shard.database));
     }
     lines
 }

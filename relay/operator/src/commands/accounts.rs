@@ -19,6 +19,7 @@ use crate::api::accounts::{
 };
 use crate::api::help_desk::DeviceAccess;
 use crate::api::people::PersonSummary;
+use crate::plural::or_unknown;
 
 #[derive(Debug, Subcommand)]
 pub(super) enum AccountsCommand {
@@ -261,6 +262,7 @@ fn owner(entry: &AccountSummary) -> impl Iterator<Item = (&'static str, String)>
 /// Asks the operator to type the alias of the account.
 fn confirm(entry: &AccountSummary, afterwards: &str) -> anyhow::Result<()> {
     let AccountSummary { alias, devices, waiting, .. } = entry;
+    let waiting = or_unknown(*waiting);
     let what = format!(
         "The account {alias} (devices: {devices}, queued items: {waiting}) will be permanently \
          deleted, together with its files and the reports about it. {afterwards}"
@@ -290,7 +292,7 @@ fn table(all: &[AccountSummary], search: Option<&str>) -> String {
             _ => utc(entry.created),
         };
         let AccountSummary { account, devices, waiting, rooms, .. } = entry;
-        let alias = listed_name(entry);
+        let (alias, waiting) = (listed_name(entry), or_unknown(*waiting));
         let id = if is_released(entry) { format!("  id: {account}") } else { String::new() };
         let (files, active) = (bytes::text(entry.files_bytes), entry.active.map_or("never".to_owned(), date));
         let owner: Vec<_> = owner(entry).map(|(label, value)| format!("  {label}: {value}")).collect();
@@ -326,7 +328,7 @@ fn format_text(detail: &AccountDetail) -> String {
         utc(entry.created),
         entry.active.map_or("never".to_owned(), date),
         entry.rooms,
-        entry.waiting,
+        or_unknown(entry.waiting),
         bytes::text(entry.files_bytes),
     );
     // Writing to a `String` cannot fail.
@@ -353,13 +355,15 @@ fn format_text(detail: &AccountDetail) -> String {
             (_, true) => "shut out, ",
             _ => "",
         };
-        let connected = if device.connected { "connected, " } else { "" };
+        let connected = if device.connected == Some(true) { "connected, " } else { "" };
+        let queued = match device.waiting.zip(device.bytes) {
+            Some((waiting, bytes)) => format!("queued items: {waiting}, {bytes} bytes"),
+            None => "its shard does not answer".to_owned(),
+        };
         let _ = write!(
             text,
-            "\n  device   {} ({shut_out}{connected}queued items: {}, {} bytes)\n           {}",
+            "\n  device   {} ({shut_out}{connected}{queued})\n           {}",
             device.device,
-            device.waiting,
-            device.bytes,
             history(device)
         );
     }
@@ -423,7 +427,7 @@ mod tests {
             account: "ab".repeat(32),
             created: 0,
             devices: 1,
-            waiting: 2,
+            waiting: Some(2),
             rooms: 3,
             files_bytes: 3 << 20,
             files_quota: None,

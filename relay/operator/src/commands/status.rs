@@ -13,7 +13,7 @@ use super::{access, bytes};
 use crate::api::codes::CodeCount;
 use crate::api::log::LogEntry;
 use crate::api::{Alarm, Statistics, Status};
-use crate::plural::counted;
+use crate::plural::{counted, or_unknown};
 
 /// The output of `status`.
 #[derive(Serialize)]
@@ -40,7 +40,7 @@ pub(super) async fn status(common: &OutputOptions) -> anyhow::Result<ExitCode> {
 
 fn format_text(report: &StatusReport) -> String {
     let known = &report.statistics;
-    let state = state(known.connected);
+    let state = state(report.running, known.connected);
     let mut text = format!(
         "{}  {state}\n  accounts  {} ({} suspended)\n  active    {} since yesterday, {} in 7 days, {} in 30 days\n  \
          devices   {}\n  rooms     {}\n  waiting   {}\n  files     {}, and {} cached from other relays\n  disk      {} free\n  \
@@ -53,7 +53,7 @@ fn format_text(report: &StatusReport) -> String {
         known.active_month,
         known.devices,
         known.rooms,
-        known.waiting,
+        or_unknown(known.waiting),
         bytes::text(known.files_bytes),
         bytes::text(known.cached_bytes),
         known.free_bytes.map_or_else(|| "unknown".to_owned(), bytes::text),
@@ -72,9 +72,10 @@ fn format_text(report: &StatusReport) -> String {
     text
 }
 
-fn state(connected: Option<u64>) -> String {
+fn state(is_running: bool, connected: Option<u64>) -> String {
     match connected {
         Some(devices) => format!("running, {} connected", counted(devices, "device is", "devices are")),
+        None if is_running => "running, but a shard does not answer".to_owned(),
         None => "not running".to_owned(),
     }
 }
@@ -128,7 +129,7 @@ mod tests {
 
     #[test]
     fn one_connected_device_is_singular() {
-        assert_eq!(state(Some(1)), "running, 1 device is connected");
-        assert_eq!(state(Some(2)), "running, 2 devices are connected");
+        assert_eq!(state(true, Some(1)), "running, 1 device is connected");
+        assert_eq!(state(true, Some(2)), "running, 2 devices are connected");
     }
 }

@@ -12,6 +12,7 @@ use futures::future::BoxFuture;
 use posthouse_relay_config::Settings;
 use posthouse_relay_config::identity::manifest;
 use posthouse_relay_services::app::Clock;
+use posthouse_relay_services::inquiries::Inquiries;
 use posthouse_relay_store::Store;
 use reqwest::Method;
 use serde::Serialize;
@@ -83,6 +84,7 @@ impl AdminClient {
             rules,
             network: None,
             sessions: None,
+            inquiries: Inquiries::while_stopped(store.clone()),
             blobs: None,
             client_url,
             files_quota,

@@ -11,6 +11,7 @@ use axum::Router;
 use axum::extract::{Request, State};
 use axum::middleware::{Next, from_fn_with_state};
 use axum::response::Response;
+use posthouse_relay_services::app::MetricsAccess;
 use tokio::net::{UnixListener, UnixSocket};
 use tokio::sync::Semaphore;
 use tokio_util::sync::CancellationToken;
@@ -89,6 +90,11 @@ pub fn router(relay: ControlState) -> Router {
 /// Returns the router for what each node answers about itself: its configuration.
 pub fn router_of_process(slot: ConfigSlot) -> Router {
     table::of_process(slot)
+}
+
+/// Returns the router with which a node answers with its own metrics.
+pub fn router_of_metrics(access: MetricsAccess) -> Router {
+    table::of_metrics(access)
 }
 
 /// Removes a leftover socket, but no other kind of file.

@@ -1,11 +1,10 @@
 //! Accounts, their devices, look-ups and blocks: `/v1/account`, `/v1/accounts`, `/v1/aliases`,
 //! `/v1/names`, `/v1/devices` and `/v1/blocks`.
 
-use std::sync::Arc;
-
 use axum::Json;
 use axum::extract::State;
 use posthouse_relay_rules::mailbox::MailboxKey;
+use posthouse_spec::client::Refusal;
 use posthouse_spec::client::http::{
     AccountResponse, AliasRequest, Base64, BlockResponse, ChainRequest, DeletionRequest, DeletionResponse,
     DeviceInfo, DevicesResponse, EventRequest, EventResponse, RegisterRequest, RegisterResponse,
@@ -22,7 +21,7 @@ use super::client_address::RemoteAddress;
 use crate::accounts::{Accounts, FoundAccount};
 use crate::blobs::Blobs;
 use crate::error::{ApiError, ApiResult};
-use crate::sessions::SessionContext;
+use crate::inquiries::Inquiries;
 
 /// Registers an account under an alias.
 ///
@@ -101,16 +100,21 @@ pub(super) async fn take_name(
 )]
 pub(super) async fn devices(
     State(accounts): State<Accounts>,
-    State(sockets): State<Arc<SessionContext>>,
+    State(inquiries): State<Inquiries>,
     caller: Caller,
 ) -> ApiResult<Json<DevicesResponse>> {
+    let active = accounts.devices(&caller.account).await?;
+    let online = inquiries.online(caller.account, &active).await.map_err(|error| {
+        tracing::debug!(%error, "a list of devices is refused");
+        ApiError::new(Refusal::Busy, "the relay cannot tell now which devices are connected; try again in a few seconds")
+    })?;
     let mut devices = Vec::new();
-    for device in accounts.devices(&caller.account).await? {
+    for device in active {
         let who = MailboxKey { account: caller.account, device };
         let stock = accounts.stock(who).await?;
         devices.push(DeviceInfo {
             device,
-            online: sockets.sessions.is_online(&who),
+            online: online.contains(&device),
             key_packages_classic: stock.classic,
             key_packages_post_quantum: stock.post_quantum,
             shut_out: accounts.is_shut_out(who).await?,

@@ -12,6 +12,7 @@ use super::auth::bearer;
 use crate::app::MetricsAccess;
 use crate::client_address::ClientAddress;
 use crate::error::{ApiError, ApiResult};
+use crate::inquiries::Inquiries;
 use crate::network::Network;
 
 /// Returns 200 if the process is running.
@@ -23,7 +24,8 @@ pub(super) async fn alive() -> &'static str {
     "ok\n"
 }
 
-/// Returns 200 if the store and the federation node work.
+/// Returns 200 if the store and the federation node work. If the store has shards, one that works is enough, and the text names
+/// those that do not.
 #[utoipa::path(
     get, path = "/readyz", operation_id = "ready",
     responses((status = 200, description = "The relay works.", body = String))
@@ -31,18 +33,28 @@ pub(super) async fn alive() -> &'static str {
 pub(super) async fn ready(
     State(store): State<Store>,
     State(network): State<Network>,
-) -> ApiResult<&'static str> {
+    State(inquiries): State<Inquiries>,
+) -> ApiResult<String> {
     if network.federation().is_none() {
         return Err(ApiError::new(
             Refusal::Busy,
             "the relay does not listen for other relays yet; wait a moment",
         ));
     }
-    store.ready().await.map_err(|error| {
+    let (stores, failing) = tokio::join!(store.ready(), inquiries.failing_shards());
+    stores.map_err(|error| {
         tracing::warn!(%error, "the relay is not ready");
         ApiError::new(Refusal::Busy, "the relay cannot store anything now; see its log")
     })?;
-    Ok("ready\n")
+    if failing.is_empty() {
+        return Ok("ready\n".to_owned());
+    }
+    // All nodes give this answer. If one shard were enough for a refusal, a load balancer would cut off the others as well.
+    if failing.len() == usize::from(store.layout().shards) {
+        return Err(ApiError::new(Refusal::Busy, "no shard of the relay works now; see its log"));
+    }
+    let failing: Vec<_> = failing.iter().map(ToString::to_string).collect();
+    Ok(format!("ready, except for {}\n", failing.join(", ")))
 }
 
 /// Returns the metrics in the Prometheus text format.

@@ -250,12 +250,6 @@ impl Sessions {
         }
     }
 
-    /// Returns the connected devices of an account.
-    #[must_use]
-    pub fn devices_of(&self, account: &AccountId) -> Vec<DeviceId> {
-        self.0.live.lock().keys().filter(|who| who.account == *account).map(|who| who.device).collect()
-    }
-
     /// Returns the connected devices.
     #[must_use]
     pub fn devices(&self) -> Vec<MailboxKey> {
@@ -331,17 +325,13 @@ impl Sessions {
         if is_resumed && all.contains_key(&who) {
             return None;
         }
-        if let Some(older) = all.insert(who, LiveConnection { id, signals: Arc::clone(&signals) }) {
-            older.signals.ends.cancel();
+        match all.insert(who, LiveConnection { id, signals: Arc::clone(&signals) }) {
+            Some(older) => older.signals.ends.cancel(),
+            // A process has a registry for each of its shards.
+            None => metrics::gauge!(SOCKETS).increment(1),
         }
-        metrics::gauge!(SOCKETS).set(count(all.len()));
         Some(ConnectedDevice { sessions: self.clone(), who, id, signals })
     }
-}
-
-/// Converts a number of connections to a gauge value; there are never 2^32.
-fn count(n: usize) -> f64 {
-    f64::from(u32::try_from(n).unwrap_or(u32::MAX))
 }
 
 impl Drop for ConnectedDevice {
@@ -350,8 +340,8 @@ impl Drop for ConnectedDevice {
         // Do nothing if a newer connection of the device has replaced this one.
         if all.get(&self.who).is_some_and(|live| live.id == self.id) {
             all.remove(&self.who);
+            metrics::gauge!(SOCKETS).decrement(1);
         }
-        metrics::gauge!(SOCKETS).set(count(all.len()));
     }
 }
 

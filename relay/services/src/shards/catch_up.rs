@@ -46,8 +46,13 @@ impl CatchUp {
     }
 
     /// Waits until the shard has caught up for the first time.
-    pub(crate) async fn first(&self) {
+    pub async fn first(&self) {
         self.until(Option::is_some).await;
+    }
+
+    /// Checks whether the shard has caught up at least once.
+    pub(crate) fn has_caught_up(&self) -> bool {
+        self.0.current_as_of.borrow().is_some()
     }
 
     async fn until(&self, holds: impl FnMut(&Option<Instant>) -> bool) {

@@ -35,6 +35,7 @@ pub(super) async fn pull(exchange: Arc<Exchange>, from: Part) {
         if !why.is_empty() && why != last {
             tracing::warn!(%from, %to, why, "a lane between shards is interrupted");
         }
+        exchange.store.outages().set_interruption(from, (!why.is_empty()).then(|| why.clone()));
         last = why;
         sleep(RETRY).await;
     }
@@ -46,6 +47,7 @@ async fn receive(exchange: &Exchange, from: Part) -> anyhow::Result<()> {
     let (mut position, (acks, body)) = (store.last_received(from), channel());
     let path = format!("/lane/{}/{}", store.layout().part.0, position.0);
     let (body, ended) = routes.open(from, &path, body).await?;
+    store.outages().set_interruption(from, None);
     if from == Part::OWNER {
         catch_up.set_linked(true);
     }

@@ -7,7 +7,7 @@ use crate::engine::error::StoreError;
 use crate::engine::query::Query;
 use crate::handle::Store;
 
-/// What the relay stores about an account, beside its messages, which it cannot read.
+/// What the relay stores about an account, beside its wake-up settings, and its messages, which it cannot read.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct AccountData {
     /// The signed events of its chain, oldest first.
@@ -22,8 +22,6 @@ pub struct AccountData {
     pub blocks: Vec<AccountId>,
     /// Accounts that have fetched its keys to write to it or invite it, and when.
     pub claims: Vec<(AccountId, Millis)>,
-    /// How its devices are woken: device, and settings as JSON.
-    pub wakes: Vec<(DeviceId, String)>,
     /// Who has signed in for it: provider, and id there.
     pub identities: Vec<(String, String)>,
     /// What it has reported: time, reason, and messages as JSON.
@@ -33,6 +31,16 @@ pub struct AccountData {
 }
 
 impl Store {
+    /// Returns how the devices of an account are woken, as JSON. They are in the part that has its mailboxes.
+    ///
+    /// # Errors
+    /// The database cannot be read.
+    pub async fn wake_settings(&self, account: &AccountId) -> Result<Vec<String>, StoreError> {
+        let query = Query::new("SELECT settings FROM wakes WHERE account = ?").bind(account.as_bytes().as_slice());
+        let rows = self.rows("collect the data of an account", query).await?;
+        rows.iter().map(|row| row.text_or_null(0).map(Option::unwrap_or_default)).collect()
+    }
+
     /// Returns everything that the relay stores about an account.
     ///
     /// # Errors
@@ -61,17 +69,12 @@ impl Store {
         let claims = rows("SELECT claimant, created FROM tickets WHERE account = ? ORDER BY created").await?;
         let files =
             rows("SELECT blob, bytes, expires FROM blob_leases WHERE account = ? ORDER BY expires").await?;
-        let wakes = rows("SELECT device, settings FROM wakes WHERE account = ?").await?;
         let identities = rows("SELECT issuer, subject FROM identities WHERE account = ?").await?;
         let reports =
             rows("SELECT created, coalesce(why, ''), messages FROM reports WHERE by_account = ? ORDER BY id")
                 .await?;
         let text = |row: &Row, column| row.text_or_null(column).map(Option::unwrap_or_default);
         Ok(AccountData {
-            wakes: wakes
-                .iter()
-                .map(|row| Ok((device(row)?, text(row, 1)?)))
-                .collect::<Result<_, StoreError>>()?,
             identities: identities
                 .iter()
                 .map(|row| Ok((text(row, 0)?, text(row, 1)?)))

@@ -1,5 +1,7 @@
 //! Statistics of accounts and devices for the operator.
 
+use std::collections::HashMap;
+
 use posthouse_relay_rules::mailbox::MailboxKey;
 use posthouse_spec::{AccountId, AliasName, DeviceId, Millis};
 
@@ -7,6 +9,7 @@ use super::suspensions::Suspension;
 use crate::engine::columns::{Row, sql};
 use crate::engine::error::StoreError;
 use crate::engine::query::Query;
+use crate::engine::rows::Batch;
 use crate::engine::tx::Tx;
 use crate::handle::Store;
 use crate::shards::changes::Change;
@@ -14,6 +17,16 @@ use crate::shards::layout::Part;
 
 /// A day, milliseconds.
 const DAY_MS: u64 = 24 * 60 * 60 * 1000;
+/// Maximum number of accounts in one statement. A power of two.
+const MAX_ACCOUNTS: usize = 256;
+
+const WAITING: Batch = Batch {
+    head: "SELECT a.account, (SELECT count(*) FROM devices d JOIN mailbox m ON m.device = d.id WHERE d.account = a.account) \
+           FROM accounts a WHERE a.account IN (",
+    row: "?",
+    tail: ")",
+    doing: "count the waiting items",
+};
 
 /// Which accounts to count.
 #[derive(Debug, Clone, Default)]
@@ -41,8 +54,6 @@ pub struct RelayCount {
     pub devices: u64,
     /// Rooms in which users of this relay are.
     pub rooms: u64,
-    /// Items that wait for devices.
-    pub waiting: u64,
 }
 
 /// Statistics of an account.
@@ -56,8 +67,6 @@ pub struct AccountCount {
     pub created: Millis,
     /// Number of active devices.
     pub devices: u64,
-    /// Number of items that wait for these devices.
-    pub waiting: u64,
     /// Number of rooms.
     pub rooms: u64,
     /// Time of the deletion, and whether the owner requested it.
@@ -74,7 +83,7 @@ pub struct AccountCount {
     pub active: Option<Millis>,
 }
 
-/// Statistics of a device.
+/// What waits for a device.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct DeviceCount {
     /// The device.
@@ -83,6 +92,13 @@ pub struct DeviceCount {
     pub waiting: u64,
     /// Bytes of the waiting items.
     pub bytes: u64,
+}
+
+/// An active device.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct DeviceUse {
+    /// The device.
+    pub device: DeviceId,
     /// Start of the last day on which it was connected.
     pub used: Option<Millis>,
 }
@@ -109,8 +125,6 @@ impl Store {
         let rows = Query::new(
             "SELECT a.account, n.name, a.created, \
              (SELECT count(*) FROM devices d WHERE d.account = a.account AND d.active = 1), \
-             (SELECT count(*) FROM devices d JOIN mailbox m ON m.device = d.id \
-             WHERE d.account = a.account), \
              (SELECT count(DISTINCT m.room) FROM members m \
              WHERE m.account = a.account AND m.to_epoch IS NULL), \
              x.deleted, x.wish IS NOT NULL, s.since, s.reason, coalesce(u.bytes, 0), q.bytes, y.day, v.home \
@@ -129,33 +143,32 @@ impl Store {
         .bind(&filter.after)
         .bind(&filter.search)
         .bind(filter.limit.map_or(i64::MAX, i64::from))
-        .fetch_all(self.settled().await?)
+        .fetch_all(self.readers())
         .await
         .map_err(StoreError::sql("count the accounts"))?;
         let count = |row: &Row| {
             let name = row.text_or_null(1)?.and_then(|name| name.parse().ok());
             let time = |column| Ok(row.row_id_or_null(column)?.map(i64::unsigned_abs));
-            let by_owner = row.row_id(7)? != 0;
-            let reason = row.text_or_null(9)?;
+            let by_owner = row.row_id(6)? != 0;
+            let reason = row.text_or_null(8)?;
             Ok(AccountCount {
                 account: row.fixed(0, AccountId::from_slice)?,
                 name: name.ok_or_else(|| StoreError::damaged("an invalid alias"))?,
                 created: Millis(row.number(2)?),
                 devices: row.number(3)?,
-                waiting: row.number(4)?,
-                rooms: row.number(5)?,
-                deleted: time(6)?.map(|at| (Millis(at), by_owner)),
-                suspended: time(8)?.map(|since| Suspension { since: Millis(since), reason }),
-                moved_to: row.text_or_null(13)?,
-                files: row.number(10)?,
-                files_quota: time(11)?,
-                active: time(12)?.map(|day| Millis(day * DAY_MS)),
+                rooms: row.number(4)?,
+                deleted: time(5)?.map(|at| (Millis(at), by_owner)),
+                suspended: time(7)?.map(|since| Suspension { since: Millis(since), reason }),
+                moved_to: row.text_or_null(12)?,
+                files: row.number(9)?,
+                files_quota: time(10)?,
+                active: time(11)?.map(|day| Millis(day * DAY_MS)),
             })
         };
         rows.iter().map(count).collect()
     }
 
-    /// Counts accounts, devices and what waits.
+    /// Counts accounts, devices and rooms.
     ///
     /// # Errors
     /// The database cannot be read or written.
@@ -167,11 +180,10 @@ impl Store {
              (SELECT count(*) FROM activity WHERE day > ?1 - 7), \
              (SELECT count(*) FROM activity WHERE day > ?1 - 30), \
              (SELECT count(*) FROM devices WHERE active = 1), \
-             (SELECT count(*) FROM rooms WHERE active = 1), \
-             (SELECT count(*) FROM mailbox)",
+             (SELECT count(*) FROM rooms WHERE active = 1)",
         )
         .bind(sql(now.0 / DAY_MS))
-        .fetch_one(self.settled().await?)
+        .fetch_one(self.readers())
         .await
         .map_err(StoreError::sql("count the accounts"))?;
         Ok(RelayCount {
@@ -180,8 +192,36 @@ impl Store {
             active: [row.number(2)?, row.number(3)?, row.number(4)?],
             devices: row.number(5)?,
             rooms: row.number(6)?,
-            waiting: row.number(7)?,
         })
+    }
+
+    /// Counts the items in the mailboxes of this part.
+    ///
+    /// # Errors
+    /// The database cannot be read or written.
+    pub async fn count_all_waiting(&self) -> Result<u64, StoreError> {
+        let row = Query::new("SELECT count(*) FROM mailbox").fetch_one(self.settled().await?).await;
+        row.map_err(StoreError::sql(WAITING.doing))?.number(0)
+    }
+
+    /// Counts the items that wait in this part for each of these accounts, in their order.
+    ///
+    /// # Errors
+    /// The database cannot be read or written.
+    pub async fn count_waiting(&self, accounts: &[AccountId]) -> Result<Vec<u64>, StoreError> {
+        let (readers, mut counts) = (self.settled().await?, HashMap::new());
+        for batch in accounts.chunks(MAX_ACCOUNTS) {
+            // Accounts are repeated up to a power of two, so that few statements are prepared.
+            let size = batch.len().next_power_of_two();
+            let mut query = WAITING.query(size);
+            for account in batch.iter().cycle().take(size) {
+                query = query.bind(account.as_bytes().as_slice());
+            }
+            for row in query.fetch_all(readers).await.map_err(StoreError::sql(WAITING.doing))? {
+                counts.insert(row.fixed(0, AccountId::from_slice)?, row.number(1)?);
+            }
+        }
+        Ok(accounts.iter().map(|account| counts.get(account).copied().unwrap_or(0)).collect())
     }
 
     /// Stores that these devices were connected today.
@@ -207,10 +247,26 @@ impl Store {
     /// Returns the active devices of an account, the oldest first.
     ///
     /// # Errors
+    /// The database cannot be read.
+    pub async fn device_uses(&self, account: &AccountId) -> Result<Vec<DeviceUse>, StoreError> {
+        let query = Query::new("SELECT device, used FROM devices WHERE account = ? AND active = 1 ORDER BY id");
+        let rows = self.rows("list the devices of an account", query.bind(account.as_bytes().as_slice())).await?;
+        let device = |row: &Row| {
+            Ok(DeviceUse {
+                device: row.fixed(0, DeviceId::from_slice)?,
+                used: row.row_id_or_null(1)?.map(|day| Millis(day.unsigned_abs() * DAY_MS)),
+            })
+        };
+        rows.iter().map(device).collect()
+    }
+
+    /// Counts what waits in this part for each active device of an account.
+    ///
+    /// # Errors
     /// The database cannot be read or written.
     pub async fn count_devices(&self, account: &AccountId) -> Result<Vec<DeviceCount>, StoreError> {
         let rows = Query::new(
-            "SELECT d.device, count(i.id), CAST(coalesce(sum(length(i.body) + i.welcome_bytes), 0) AS BIGINT), d.used \
+            "SELECT d.device, count(i.id), CAST(coalesce(sum(length(i.body) + i.welcome_bytes), 0) AS BIGINT) \
              FROM devices d \
              LEFT JOIN mailbox m ON m.device = d.id LEFT JOIN items i ON i.id = m.item \
              WHERE d.account = ? AND d.active = 1 GROUP BY d.id ORDER BY d.id",
@@ -224,7 +280,6 @@ impl Store {
                 device: row.fixed(0, DeviceId::from_slice)?,
                 waiting: row.number(1)?,
                 bytes: row.number(2)?,
-                used: row.row_id_or_null(3)?.map(|day| Millis(day.unsigned_abs() * DAY_MS)),
             })
         };
         rows.iter().map(count).collect()

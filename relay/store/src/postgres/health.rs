@@ -134,6 +134,10 @@ const FINDINGS: &[Finding] = &[
     },
 ];
 
+/// The time of its start tells a server from others, under whichever name it is reached.
+const SERVER: &str = "SELECT pg_postmaster_start_time()::text, \
+    current_setting('max_connections')::bigint - current_setting('superuser_reserved_connections')::bigint";
+
 /// A node that runs.
 pub struct RunningNode {
     /// Its name.
@@ -151,6 +155,14 @@ pub struct RunningNode {
 pub struct Health {
     /// What is wrong or weak.
     pub findings: Vec<&'static Finding>,
+    /// A text that is equal for all databases on one server.
+    pub server: String,
+    /// Number of connections that the server allows.
+    pub connections: u64,
+    /// Whether the database has the tables of a store.
+    pub has_store: bool,
+    /// The node that has the lease.
+    pub holder: Option<String>,
     /// The running nodes.
     pub nodes: Vec<RunningNode>,
     /// The stored key files of the relay.
@@ -208,13 +220,17 @@ impl Postgres {
                     health.findings.extend((found.number(column)? != 0).then_some(finding));
                 }
                 health.findings.extend(self.verifies_in_part.then_some(&VERIFIED_IN_PART));
-                if !schema::exists(&mut conn).await? {
+                let server = Query::new(SERVER).fetch_one(&mut conn).await.map_err(StoreError::sql(doing))?;
+                (health.server, health.connections) = (server.text(0)?.into(), server.number(1)?);
+                health.has_store = schema::exists(&mut conn).await?;
+                if !health.has_store {
                     return Ok(health);
                 }
                 schema::check_domain(&mut conn, domain).await?;
-                let lease = Query::new("SELECT state, version FROM lease").fetch_one(&mut conn).await;
-                let lease = lease.map_err(StoreError::sql(doing))?;
+                let lease = Query::new("SELECT state, version, CASE WHEN until > now() THEN node END FROM lease");
+                let lease = lease.fetch_one(&mut conn).await.map_err(StoreError::sql(doing))?;
                 check_active(lease.text(0)?)?;
+                health.holder = lease.text_or_null(2)?;
                 health.key_files = key_files::read((&mut conn).into(), self).await?;
                 let settings = match lease.row_id(1)? {
                     schema::UPKEEP.. => "(SELECT settings FROM node_settings s WHERE s.node = n.node)",
