@@ -76,7 +76,8 @@ impl Survey {
                     "correct the URL of that server, or restore the relay from a backup",
                 )),
                 Err(error) if error.is_lost() => {
-                    let fix = "check that its primary and a standby are running, and check its URL in `[store]`";
+                    let fix =
+                        "check that its primary and a standby are running, and check its URL in `[store]`";
                     let problem = failure(&format!("{database} ({})", listed(&parts[index..])), &error);
                     found.failures.push(Problem { fix: fix.into(), ..problem });
                     break;
@@ -96,7 +97,8 @@ impl Survey {
         for (server, shards) in by_server {
             let parts: Vec<Part> = shards.iter().map(|shard| shard.part).collect();
             let name = format!("{} ({})", shards[0].database, listed(&parts));
-            let (mut needed, mut known) = (parts.len() as u64 * (SHARD_CONNECTIONS + nodes), BTreeSet::<&str>::new());
+            let (mut needed, mut known) =
+                (parts.len() as u64 * (SHARD_CONNECTIONS + nodes), BTreeSet::<&str>::new());
             if server == owner.server {
                 needed += OWNER_CONNECTIONS + NODE_CONNECTIONS * nodes;
                 known.extend(owner.findings.iter().map(|finding| finding.what));
@@ -134,12 +136,22 @@ pub(crate) fn problems(statuses: &[PartStatus]) -> Vec<Problem> {
             let peer = Part(lane.peer);
             if let Some(why) = &lane.interruption {
                 let what = format!("the lane from {peer} to {part} is interrupted ({why})");
-                interrupted.push(Problem::new(ABOUT, what, "if that reason names no remedy, see the logs of both nodes"));
+                interrupted.push(Problem::new(
+                    ABOUT,
+                    what,
+                    "if that reason names no remedy, see the logs of both nodes",
+                ));
             }
             if lane.oldest_seconds > MAX_LAG_SECONDS {
-                let (parcels, seconds) = (counted(lane.parcels, "parcel waits", "parcels wait"), lane.oldest_seconds);
-                let what = format!("the lane from {part} to {peer} lags: {parcels}, the oldest for {seconds} s");
-                lagging.push(Problem::new(ABOUT, what, format!("check the load of the node and the database of {peer}")));
+                let (parcels, seconds) =
+                    (counted(lane.parcels, "parcel waits", "parcels wait"), lane.oldest_seconds);
+                let what =
+                    format!("the lane from {part} to {peer} lags: {parcels}, the oldest for {seconds} s");
+                lagging.push(Problem::new(
+                    ABOUT,
+                    what,
+                    format!("check the load of the node and the database of {peer}"),
+                ));
             }
         }
     }

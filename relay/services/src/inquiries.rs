@@ -196,7 +196,11 @@ impl Inquiries {
         Ok(try_join_all(asked).await?.into_iter().flatten().collect())
     }
 
-    async fn waiting_at(&self, part: Part, accounts: Vec<AccountId>) -> Result<Vec<(AccountId, u64)>, StoreError> {
+    async fn waiting_at(
+        &self,
+        part: Part,
+        accounts: Vec<AccountId>,
+    ) -> Result<Vec<(AccountId, u64)>, StoreError> {
         let mut found = Vec::with_capacity(accounts.len());
         for batch in accounts.chunks(MAX_ACCOUNTS) {
             let counts = self.ask::<Vec<u64>>(part, Question::Waiting(batch.to_vec())).await;
@@ -212,7 +216,11 @@ impl Inquiries {
     }
 
     /// Returns those of an account's devices that are connected.
-    pub async fn online(&self, account: AccountId, devices: &[DeviceId]) -> Result<Vec<DeviceId>, InquiryError> {
+    pub async fn online(
+        &self,
+        account: AccountId,
+        devices: &[DeviceId],
+    ) -> Result<Vec<DeviceId>, InquiryError> {
         self.ask(self.part_of(&account), Question::Online(account, devices.to_vec())).await
     }
 
@@ -249,10 +257,13 @@ impl Inquiries {
         }
         let check = |shard: Part| async move {
             let works = is_held(routes, shard, Duration::ZERO).await
-                && timeout(HEALTH_CHECK, self.status(shard)).await.is_ok_and(|status| status.failure.is_none());
+                && timeout(HEALTH_CHECK, self.status(shard))
+                    .await
+                    .is_ok_and(|status| status.failure.is_none());
             (!works).then_some(shard)
         };
-        let failing: Vec<Part> = join_all(self.parts().skip(1).map(check)).await.into_iter().flatten().collect();
+        let failing: Vec<Part> =
+            join_all(self.parts().skip(1).map(check)).await.into_iter().flatten().collect();
         *last = Some(HealthCheck { at: Instant::now(), failing: failing.clone() });
         failing
     }
@@ -302,7 +313,8 @@ async fn open(owner: &Store, shard: Part) -> anyhow::Result<Store> {
     let database = shards.get(usize::from(shard.0) - 1).context("the store does not list it")?;
     let lease = Candidate::connect(database, owner.domain(), COMMAND).await?.acquire().await?;
     let lease = lease.context("a node holds it, or did within the last 5 seconds")?;
-    Ok(Store::take_over(lease, owner.folder(), owner.domain(), StoreCallbacks::none(), Default::default()).await?)
+    Ok(Store::take_over(lease, owner.folder(), owner.domain(), StoreCallbacks::none(), Default::default())
+        .await?)
 }
 
 impl Respondent {
@@ -325,7 +337,8 @@ impl Respondent {
                     json!(mailboxes)
                 }
                 Question::Online(account, devices) => {
-                    let online: Vec<_> = devices.iter().filter(|device| self.is_online(*account, **device)).collect();
+                    let online: Vec<_> =
+                        devices.iter().filter(|device| self.is_online(*account, **device)).collect();
                     json!(online)
                 }
                 Question::WakeSettings(account) => Value::from(store.wake_settings(account).await?),

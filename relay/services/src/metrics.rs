@@ -273,7 +273,11 @@ fn describe() {
     describe_counter!(TAKEOVERS, Unit::Count, "Times that this node became the owner.");
     describe_gauge!(SHARD_HELD, "1 if this node holds the shard and serves its devices, otherwise 0.");
     describe_gauge!(SHARD_LANE_PARCELS, Unit::Count, "Parcels that wait for a shard or for the owner.");
-    describe_gauge!(SHARD_LANE_OLDEST, Unit::Seconds, "Time that the oldest parcel has waited for a shard or for the owner.");
+    describe_gauge!(
+        SHARD_LANE_OLDEST,
+        Unit::Seconds,
+        "Time that the oldest parcel has waited for a shard or for the owner."
+    );
     describe_counter!(ACCEPTED, Unit::Count, "Accepted submits.");
     describe_counter!(REFUSED, Unit::Count, "Refused submits, by reason.");
     describe_counter!(PUSHED, Unit::Count, "Mailbox items sent to devices.");

@@ -177,7 +177,8 @@ impl ClusterNode {
         let mut clients = forward(Port::Clients)
             .merge(sockets.router())
             .merge(http::router_of_process(self.process.metrics.clone()));
-        let mut control = forward(Port::Control).merge(control::server::router_of_process(Arc::clone(&self.process.config)));
+        let mut control = forward(Port::Control)
+            .merge(control::server::router_of_process(Arc::clone(&self.process.config)));
         if self.routes.shards() > 0 {
             clients = clients.merge(forward::to_shards(&self.routes));
             // The owner's metrics no longer describe the whole relay.

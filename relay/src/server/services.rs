@@ -262,8 +262,7 @@ impl Services {
             },
             control: control::server::router(state),
         };
-        let for_shards =
-            shards.map(|routes| self.exchange(routes).start().merge(identity.router()));
+        let for_shards = shards.map(|routes| self.exchange(routes).start().merge(identity.router()));
         Ok(Started {
             ready,
             routers,
@@ -346,7 +345,15 @@ impl Services {
         Calls::new(issuer, Arc::clone(clock))
     }
 
-    fn app(&self, accounts: Accounts, rooms: RoomService, blobs: Blobs, wakes: Wakes, calls: Calls, shards: Option<Routes>) -> App {
+    fn app(
+        &self,
+        accounts: Accounts,
+        rooms: RoomService,
+        blobs: Blobs,
+        wakes: Wakes,
+        calls: Calls,
+        shards: Option<Routes>,
+    ) -> App {
         let sockets = self.mailboxes.context(&self.store, self.ephemerals.clone(), None);
         App {
             accounts,

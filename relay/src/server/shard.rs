@@ -227,7 +227,9 @@ impl Shard {
             tasks: tasks.clone(),
         };
         tasks::tend_mailboxes(tasks, stop, &app.sockets, process.settings.retention_ms);
-        let for_nodes = http::router_of_shard_for_nodes(app.clone()).merge(exchange.start()).merge(inquiries::router(Arc::clone(&app.sockets)));
+        let for_nodes = http::router_of_shard_for_nodes(app.clone())
+            .merge(exchange.start())
+            .merge(inquiries::router(Arc::clone(&app.sockets)));
         let routers = vec![(Port::Clients, http::router_of_shard(app)), (Port::Nodes, for_nodes)];
         let _route = self.route.set(Route::Local(Arc::new(OwnerRoutes { routers, requests: tasks.clone() })));
         tracing::info!(node = name, "this node holds {}", self.part);

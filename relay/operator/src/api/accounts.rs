@@ -314,11 +314,17 @@ impl Administration {
     }
 
     /// Adds the number of waiting items.
-    async fn with_waiting(&self, (account, entry): (AccountId, AccountSummary)) -> Result<AccountSummary, StoreError> {
+    async fn with_waiting(
+        &self,
+        (account, entry): (AccountId, AccountSummary),
+    ) -> Result<AccountSummary, StoreError> {
         Ok(AccountSummary { waiting: self.inquiries.waiting(&[account]).await?.remove(&account), ..entry })
     }
 
-    async fn summaries(&self, filter: &AccountFilter) -> Result<Vec<(AccountId, AccountSummary)>, StoreError> {
+    async fn summaries(
+        &self,
+        filter: &AccountFilter,
+    ) -> Result<Vec<(AccountId, AccountSummary)>, StoreError> {
         let counted = self.store.count_accounts(filter).await?;
         let (Some(first), Some(last)) = (counted.first(), counted.last()) else { return Ok(Vec::new()) };
         let mut teams = self.store.teams_of_people(&first.name, &last.name).await?;
@@ -393,7 +399,9 @@ async fn list(
     let found = admin.summaries(&filter).await?;
     let accounts: Vec<AccountId> = found.iter().map(|(account, _)| *account).collect();
     let waiting = admin.inquiries.waiting(&accounts).await?;
-    let entries = found.into_iter().map(|(account, entry)| AccountSummary { waiting: waiting.get(&account).copied(), ..entry });
+    let entries = found
+        .into_iter()
+        .map(|(account, entry)| AccountSummary { waiting: waiting.get(&account).copied(), ..entry });
     Ok(Json(entries.collect()))
 }
 

@@ -76,10 +76,8 @@ impl Alarm {
 
     fn of_failures(service: &str, times: u64, seconds_ago: u64, why: &str) -> Self {
         let times = if times == 1 { "once".to_owned() } else { format!("{times} times in a row") };
-        let what = format!(
-            "{service} has failed {times}, most recently {} min ago: {why}.",
-            seconds_ago / 60
-        );
+        let what =
+            format!("{service} has failed {times}, most recently {} min ago: {why}.", seconds_ago / 60);
         Self::new(what, "See the log, and run `posthouse-relay doctor`.")
     }
 }
@@ -158,7 +156,11 @@ async fn database(relay: &ControlState) -> Vec<Alarm> {
             return vec![Alarm::new(format!("The database: {error}."), "Run `posthouse-relay doctor`.")];
         }
     };
-    let survey = if store.layout().owns_shards() { Survey::of(database, store.domain(), &health).await } else { Survey::default() };
+    let survey = if store.layout().owns_shards() {
+        Survey::of(database, store.domain(), &health).await
+    } else {
+        Survey::default()
+    };
     let of_shards = survey.failures.iter().chain(&survey.urgent).map(Alarm::of_problem);
     let urgent = health.findings.iter().filter(|finding| finding.is_urgent);
     let urgent =

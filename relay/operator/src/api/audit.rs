@@ -100,9 +100,9 @@ mod tests {
     use axum::routing::post;
     use posthouse_federation::Policy;
     use posthouse_relay_config::DirectorySettings;
+    use posthouse_relay_services::inquiries::Inquiries;
     use posthouse_relay_store::{Store, StoreCallbacks};
     use posthouse_spec::Millis;
-    use posthouse_relay_services::inquiries::Inquiries;
     use tokio_util::sync::CancellationToken;
     use tower_service::Service as _;
 

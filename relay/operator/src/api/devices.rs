@@ -61,13 +61,19 @@ impl Addition {
 
 impl Administration {
     /// Returns the active devices of an account, in the order in which this relay has learnt of them.
-    pub(super) async fn devices_of(&self, account: AccountId, mailboxes: Option<&[(DeviceId, MailboxState)]>) -> Result<Vec<DeviceSummary>, StoreError> {
+    pub(super) async fn devices_of(
+        &self,
+        account: AccountId,
+        mailboxes: Option<&[(DeviceId, MailboxState)]>,
+    ) -> Result<Vec<DeviceSummary>, StoreError> {
         let shut = self.store.shut_devices(&account).await?;
         let additions: Vec<_> = self.store.chain(&account).await?.iter().filter_map(Addition::read).collect();
         let addition = |key: PublicKey| additions.iter().find(|added| PublicKey::from(added.device) == key);
         let mut devices = Vec::new();
         for DeviceUse { device, used } in self.store.device_uses(&account).await? {
-            let mailbox = mailboxes.map(|all| all.iter().find(|found| found.0 == device).map(|found| found.1).unwrap_or_default());
+            let mailbox = mailboxes.map(|all| {
+                all.iter().find(|found| found.0 == device).map(|found| found.1).unwrap_or_default()
+            });
             let (added, shut_out) = (addition(device.into()), shut.contains(&device));
             devices.push(DeviceSummary {
                 device: device.to_string(),

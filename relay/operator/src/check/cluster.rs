@@ -82,7 +82,8 @@ async fn check_shards(
     let is_running = !owner.nodes.is_empty();
     if is_running && !survey.shards.is_empty() {
         // The tables lack the newest positions of the lanes, so only the running parts can compare them.
-        let parts = async { ControlClient::on(&settings.data).await?.get::<Vec<PartStatus>>("/store/parts").await };
+        let parts =
+            async { ControlClient::on(&settings.data).await?.get::<Vec<PartStatus>>("/store/parts").await };
         match parts.await {
             Ok(parts) => notes.extend(shards::problems(&parts)),
             Err(_) => notes.push(Problem::new(

@@ -106,7 +106,10 @@ pub(super) async fn devices(
     let active = accounts.devices(&caller.account).await?;
     let online = inquiries.online(caller.account, &active).await.map_err(|error| {
         tracing::debug!(%error, "a list of devices is refused");
-        ApiError::new(Refusal::Busy, "the relay cannot tell now which devices are connected; try again in a few seconds")
+        ApiError::new(
+            Refusal::Busy,
+            "the relay cannot tell now which devices are connected; try again in a few seconds",
+        )
     })?;
     let mut devices = Vec::new();
     for device in active {

@@ -36,7 +36,8 @@ impl Store {
     /// # Errors
     /// The database cannot be read.
     pub async fn wake_settings(&self, account: &AccountId) -> Result<Vec<String>, StoreError> {
-        let query = Query::new("SELECT settings FROM wakes WHERE account = ?").bind(account.as_bytes().as_slice());
+        let query =
+            Query::new("SELECT settings FROM wakes WHERE account = ?").bind(account.as_bytes().as_slice());
         let rows = self.rows("collect the data of an account", query).await?;
         rows.iter().map(|row| row.text_or_null(0).map(Option::unwrap_or_default)).collect()
     }

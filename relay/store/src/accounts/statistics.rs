@@ -249,8 +249,10 @@ impl Store {
     /// # Errors
     /// The database cannot be read.
     pub async fn device_uses(&self, account: &AccountId) -> Result<Vec<DeviceUse>, StoreError> {
-        let query = Query::new("SELECT device, used FROM devices WHERE account = ? AND active = 1 ORDER BY id");
-        let rows = self.rows("list the devices of an account", query.bind(account.as_bytes().as_slice())).await?;
+        let query =
+            Query::new("SELECT device, used FROM devices WHERE account = ? AND active = 1 ORDER BY id");
+        let rows =
+            self.rows("list the devices of an account", query.bind(account.as_bytes().as_slice())).await?;
         let device = |row: &Row| {
             Ok(DeviceUse {
                 device: row.fixed(0, DeviceId::from_slice)?,

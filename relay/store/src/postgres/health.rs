@@ -227,7 +227,8 @@ impl Postgres {
                     return Ok(health);
                 }
                 schema::check_domain(&mut conn, domain).await?;
-                let lease = Query::new("SELECT state, version, CASE WHEN until > now() THEN node END FROM lease");
+                let lease =
+                    Query::new("SELECT state, version, CASE WHEN until > now() THEN node END FROM lease");
                 let lease = lease.fetch_one(&mut conn).await.map_err(StoreError::sql(doing))?;
                 check_active(lease.text(0)?)?;
                 health.holder = lease.text_or_null(2)?;

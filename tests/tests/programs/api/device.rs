@@ -204,7 +204,11 @@ impl TestDevice {
     }
 
     pub(crate) async fn put(&self, path: &str) -> Result<ApiResponse> {
-        self.ask(self.web.put(format!("{}{path}", self.url)).json(&json!({}))).await
+        self.put_json(path, json!({})).await
+    }
+
+    pub(crate) async fn put_json(&self, path: &str, body: Value) -> Result<ApiResponse> {
+        self.ask(self.web.put(format!("{}{path}", self.url)).json(&body)).await
     }
 
     pub(crate) async fn post(&self, path: &str, body: Value) -> Result<ApiResponse> {

@@ -9,6 +9,7 @@ mod load;
 mod operation;
 mod parts;
 mod shard_failures;
+mod shard_reports;
 mod shards;
 mod signatures;
 
