@@ -119,3 +119,14 @@ groups:
         for: 1m
         labels: { severity: page }
         annotations: { summary: "No cluster node is the owner, so the relay is not accepting messages. Run `posthouse-relay doctor`" }
+      - alert: PosthouseShardNotHeld
+        expr: sum by (job, shard) (posthouse_shard_held) == 0
+        for: 1m
+        labels: { severity: page }
+        annotations: { summary: "No node serves shard {{ $labels.shard }}, so its accounts can neither send nor receive. Run `posthouse-relay doctor`" }
+      # One alert for each receiver, however many lanes lead to it.
+      - alert: PosthouseShardLaneLags
+        expr: max by (job, to) (posthouse_shard_lane_oldest_seconds) > 30
+        for: 2m
+        labels: { severity: warn }
+        annotations: { summary: "Messages for the part `{{ $labels.to }}` of the store have been waiting for {{ $value | humanizeDuration }}. Run `posthouse-relay status`" }

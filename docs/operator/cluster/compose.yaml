@@ -2,6 +2,7 @@
 # 1. Set your domain here and in haproxy.cfg.
 # 2. Put the secret files that this file and haproxy.cfg refer to in ./secrets, and make them readable by user 10001.
 # 3. Run: docker compose up --detach; docker compose exec node1 posthouse-relay doctor
+# To let all nodes carry messages, split the store into shards: docker compose stop; docker compose run --rm shards
 x-environment: &environment
   POSTHOUSE_DOMAIN: a.example
   POSTHOUSE_PUBLIC_URL: https://a.example
@@ -14,6 +15,8 @@ x-environment: &environment
   # Other relays try each node's port. Only the current owner node answers.
   POSTHOUSE_PEERS_ANNOUNCE: /dns/a.example/tcp/6491,/dns/a.example/tcp/6492,/dns/a.example/tcp/6493
   POSTHOUSE_STORE_URL: postgres://posthouse@db1.internal,db2.internal,db3.internal/posthouse?sslmode=verify-full&sslrootcert=/etc/posthouse/postgres-ca.pem
+  # Further database servers for the shards. Without them, the shards are on the server above.
+  # POSTHOUSE_STORE_SERVERS: '{ one = "postgres://posthouse@db4.internal,db5.internal,db6.internal/posthouse?sslmode=verify-full&sslrootcert=/etc/posthouse/postgres-ca.pem" }'
   POSTHOUSE_STORE_PASSWORD_FILE: /etc/posthouse/postgres.password
   POSTHOUSE_STORE_SECRET_FILE: /etc/posthouse/store.secret
   POSTHOUSE_MEDIA_STORE: s3://posthouse/files
@@ -76,6 +79,18 @@ services:
       - node1:/var/lib/posthouse
       - backups:/backups
     depends_on: [node1]
+  # Splits the store into shards, or changes their number. It runs only when you ask for it, and all nodes must be stopped.
+  shards:
+    <<: *service
+    profiles: [tools]
+    restart: "no"
+    command: [migrate, --shards=3]
+    environment:
+      <<: *environment
+      POSTHOUSE_CLUSTER_ANNOUNCE: node1:6483
+    volumes:
+      - ./secrets:/etc/posthouse:ro
+      - node1:/var/lib/posthouse
   balancer:
     <<: *service
     image: haproxy:lts

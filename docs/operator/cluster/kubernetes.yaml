@@ -6,6 +6,7 @@
 #   kubectl apply --filename kubernetes.yaml
 # In DNS, point a.example to the service posthouse-relay. Point n0, n1 and n2.a.example to the three per-node services,
 # which other relays connect to.
+# To let all nodes carry messages, split the store into shards with the job in shards.yaml.
 apiVersion: v1
 kind: ConfigMap
 metadata:
@@ -31,6 +32,10 @@ data:
     url = "postgres://posthouse@postgres-primary/posthouse?sslmode=verify-full&sslrootcert=/etc/posthouse/postgres-ca.pem"
     password_file = "postgres.password"
     secret_file = "store.secret"
+
+    # Further database servers for the shards. Without them, the shards are on the server above.
+    # [store.servers]
+    # one = "postgres://posthouse@postgres-one-primary/posthouse?sslmode=verify-full&sslrootcert=/etc/posthouse/postgres-ca.pem"
 
     [media]
     store = "s3://posthouse/files"

@@ -160,3 +160,21 @@ tests:
         eval_time: 36h10m
         exp_samples:
           - { labels: '{alertname="PosthouseNoBackup"}', value: 1 }
+  - name: one shard moves to another node, and later another one fails
+    interval: 1m
+    input_series:
+      - { series: 'posthouse_shard_held{job="posthouse", instance="one", shard="1"}', values: 1x2 0x30 }
+      - { series: 'posthouse_shard_held{job="posthouse", instance="two", shard="1"}', values: 0x2 1x30 }
+      - { series: 'posthouse_shard_held{job="posthouse", instance="one", shard="2"}', values: 0x33 }
+      - { series: 'posthouse_shard_held{job="posthouse", instance="two", shard="2"}', values: 1x15 0x17 }
+      - { series: 'posthouse_shard_lane_oldest_seconds{job="posthouse", from="1", to="2"}', values: 1x15 60+60x17 }
+      - { series: 'posthouse_shard_lane_oldest_seconds{job="posthouse", from="owner", to="2"}', values: 0x15 60+60x17 }
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 15m
+        exp_samples: []
+      - expr: *firing
+        eval_time: 30m
+        exp_samples:
+          - { labels: '{alertname="PosthouseShardNotHeld"}', value: 1 }
+          - { labels: '{alertname="PosthouseShardLaneLags"}', value: 1 }

@@ -359,6 +359,26 @@ fn the_cluster_for_kubernetes_keeps_its_keys_and_announces_each_node() -> Result
     Ok(())
 }
 
+#[test]
+fn the_jobs_that_split_the_store_have_the_settings_of_a_node_and_never_start_by_themselves() -> Result<()> {
+    let split = ["migrate", "--shards=3"];
+    let compose = read("cluster/compose.yaml")?;
+    let (job, node) = (&compose[0]["services"]["shards"], &compose[0]["services"]["node1"]);
+    ensure!(texts(&job["command"])? == split && !texts(&job["profiles"])?.is_empty());
+    ensure!(
+        merged(&job["environment"])? == merged(&node["environment"])? && job["volumes"] == node["volumes"]
+    );
+
+    let (job, restore) = (read("cluster/shards.yaml")?, read("cluster/restore.yaml")?);
+    let (pod, restore) = (&job[0]["spec"]["template"]["spec"], &restore[0]["spec"]);
+    ensure!(texts(&pod["containers"][0]["args"])? == split);
+    for key in ["image", "env", "securityContext"] {
+        ensure!(pod["containers"][0][key] == restore["initContainers"][0][key], "{key}");
+    }
+    ensure!(named(&pod["volumes"], "configuration")? == named(&restore["volumes"], "configuration")?);
+    Ok(())
+}
+
 /// The arguments of the container that makes backups.
 const DAILY: [&str; 4] = ["backup", "daily", "/backups", "--keep=7"];
 
