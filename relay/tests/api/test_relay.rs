@@ -8,6 +8,7 @@ use std::sync::{Arc, Mutex};
 use posthouse_crypto::identity::genesis;
 use posthouse_crypto::{Account, SealSecret, SigningKey};
 use posthouse_relay::config::{Config, Loaded};
+use posthouse_relay::operator::migration::to_shards;
 use posthouse_relay::server::Server;
 use posthouse_spec::account::{AliasClaim, Chain, DeviceKeys, Login};
 use posthouse_spec::cbor::Octets;
@@ -75,12 +76,14 @@ impl TestRelay {
                 (Some(url), Some(postgres::secret_file(folder.path()).unwrap()));
         }
         change(&mut config);
+        let settings = config.settings().unwrap();
+        if let Some((database, shards)) = settings.postgres.as_ref().zip(postgres::shards()) {
+            Box::pin(to_shards(&settings, database, shards, NOW)).await.unwrap();
+        }
         let clock = Arc::new(AtomicU64::new(NOW.0));
         let hands = Arc::clone(&clock);
         let server =
-            Server::bind(config.settings().unwrap(), Arc::new(move || Millis(hands.load(Ordering::Relaxed))))
-                .await
-                .unwrap();
+            Server::bind(settings, Arc::new(move || Millis(hands.load(Ordering::Relaxed)))).await.unwrap();
         let url = server.ready().http.clone();
         let loaded = |config| Loaded { config, origins: BTreeMap::new(), notes: Vec::new() };
         let written = Arc::new(Mutex::new(config.clone()));

@@ -5,7 +5,7 @@ use std::os::unix::fs::PermissionsExt as _;
 use std::path::{Path, PathBuf};
 
 use anyhow::{Context as _, Result, ensure};
-use posthouse_tests::postgres::{PostgresServer, with_schema};
+use posthouse_tests::postgres::{PostgresServer, run_again_with_shards, with_schema};
 use posthouse_tests::{CliUser, Network, Programs, RelayProcess, Room};
 use serde_json::Value;
 
@@ -363,4 +363,12 @@ async fn released_programs_talk_with_these() -> Result<()> {
         }
     }
     Ok(())
+}
+
+/// A released relay has no shards. Its store is split when it is upgraded.
+#[tokio::test]
+#[ignore = "needs the programs of a release in the folder POSTHOUSE_RELEASED: `.ci/run --long` builds them"]
+async fn released_programs_talk_with_shards() -> Result<()> {
+    let names = ["--ignored", "released_programs_talk_with_these", "released_programs_carry_a_move"];
+    run_again_with_shards(4, &names, &[]).await
 }
