@@ -12,14 +12,14 @@ use serde_json::Value;
 use super::files::{random_file, received, save_and_compare};
 
 /// Keeps the old messages that wait at the relays, which would otherwise have expired.
-const KEEP: (&str, &str) = ("POSTHOUSE_LIMITS_RETENTION_DAYS", "3650");
+pub(super) const KEEP: (&str, &str) = ("POSTHOUSE_LIMITS_RETENTION_DAYS", "3650");
 
 /// Chooses the program of a person.
 type System = fn(CliUser) -> Result<CliUser>;
 
 /// Copies a folder with keys, and restricts its permissions. In a git clone all users can read the
 /// files, and the programs refuse such keys.
-fn copy(from: &Path, to: &Path) -> Result<()> {
+pub(super) fn copy(from: &Path, to: &Path) -> Result<()> {
     fs::create_dir_all(to)?;
     for entry in fs::read_dir(from).with_context(|| format!("reading {}", from.display()))? {
         let entry = entry?;
@@ -45,12 +45,12 @@ fn person(network: &Network, released: &Path, system: System, name: &str, domain
 }
 
 /// Returns the three people that every release has.
-fn people(network: &Network, released: &Path, system: System) -> Result<[CliUser; 3]> {
+pub(super) fn people(network: &Network, released: &Path, system: System) -> Result<[CliUser; 3]> {
     let person = |name, domain| person(network, released, system, name, domain);
     Ok([person("alice", "a.localhost")?, person("bob", "a.localhost")?, person("carol", "b.localhost")?])
 }
 
-async fn group(member: &CliUser, name: &str) -> Result<Room> {
+pub(super) async fn group(member: &CliUser, name: &str) -> Result<Room> {
     let rooms = member.ok(&["rooms"]).await?;
     let room = rooms.iter().find(|room| room["name"] == name).with_context(|| format!("{name} is gone"))?;
     Ok(Room::of(room["room"].as_str().context("it has no id")?, name))

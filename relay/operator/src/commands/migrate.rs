@@ -107,9 +107,7 @@ fn describe(done: &Resharded) -> String {
         text += "a part was older than the others, and was mended; devices are told that messages may have been lost\n";
     }
     for (place, error) in &done.not_dropped {
-        text += &format!(
-            "the unused {place} was not dropped ({error}); drop it yourself, or repeat the command\n"
-        );
+        text += &format!("the unused {place} was not dropped ({error}): drop it yourself\n");
     }
     text + "next: start the nodes"
 }

@@ -41,7 +41,7 @@ pub struct Resharded {
     pub rows: u64,
     /// Whether a part had been restored from an older copy.
     pub was_mended: bool,
-    /// Schemas that are not used any more but could not be dropped, each with the reason. The next run tries again.
+    /// Schemas that are not used any more but could not be dropped, each with the reason.
     pub not_dropped: Vec<(ShardPlace, StoreError)>,
 }
 
@@ -149,11 +149,7 @@ impl Postgres {
     ) -> Result<Resharded, StoreError> {
         // First, so that a wrong URL or a missing privilege shows before the long work.
         for place in places {
-            let note = place.bound_to("INSERT INTO unused_shards (server, name) VALUES (?,?)");
-            confirmed("list a new shard", note.execute(owner)).await?;
-            let shard = self.shard(place.server.as_deref(), &place.schema)?;
-            let create = async { schema::create(&mut shard.primary().await?.0, &shard, domain).await };
-            Box::pin(create).await.map_err(|error| place.blame(error))?;
+            Box::pin(self.create_shard(owner, domain, place)).await.map_err(|error| place.blame(error))?;
         }
         let snapshots = Box::pin(Snapshots::open(self, domain)).await?;
         let (before, shards) = (snapshots.shards(), u8::try_from(places.len()).unwrap_or(u8::MAX));
@@ -186,6 +182,19 @@ impl Postgres {
         })
     }
 
+    async fn create_shard(
+        &self,
+        owner: &mut Connection,
+        domain: &Domain,
+        place: &ShardPlace,
+    ) -> Result<(), StoreError> {
+        let shard = self.shard(place.server.as_deref(), &place.schema)?;
+        let (mut conn, _) = shard.primary().await?;
+        let note = place.bound_to("INSERT INTO unused_shards (server, name) VALUES (?,?)");
+        confirmed("list a new shard", note.execute(owner)).await?;
+        schema::create(&mut conn, &shard, domain).await
+    }
+
     async fn fill_shard(&self, place: &ShardPlace, copy: &Path) -> Result<u64, StoreError> {
         let (mut to, _) = self.shard(place.server.as_deref(), &place.schema)?.primary().await?;
         to.script("BEGIN").await.map_err(failed)?;
@@ -215,13 +224,17 @@ impl Postgres {
         Ok(())
     }
 
+    /// Drops a schema. After a failure the next run tries again, unless the server is not in the configuration any more.
     async fn drop_shard(&self, owner: &mut Connection, place: &ShardPlace) -> Result<(), StoreError> {
-        let doing = "drop an unused shard";
-        let (mut conn, _) = self.shard(place.server.as_deref(), &place.schema)?.primary().await?;
-        conn.script("SET lock_timeout = '10s'").await.map_err(failed)?;
-        let text = format!("DROP SCHEMA IF EXISTS \"{}\" CASCADE", place.schema.replace('"', "\"\""));
-        confirmed(doing, Query::new(AssertSqlSafe(text)).execute(&mut conn)).await?;
+        let (doing, shard) = ("drop an unused shard", self.shard(place.server.as_deref(), &place.schema));
+        if let Ok(shard) = &shard {
+            let (mut conn, _) = shard.primary().await?;
+            conn.script("SET lock_timeout = '10s'").await.map_err(failed)?;
+            let text = format!("DROP SCHEMA IF EXISTS \"{}\" CASCADE", place.schema.replace('"', "\"\""));
+            confirmed(doing, Query::new(AssertSqlSafe(text)).execute(&mut conn)).await?;
+        }
         let forget = Query::new("DELETE FROM unused_shards WHERE name = ?").bind(&place.schema);
-        confirmed(doing, forget.execute(owner)).await.map(drop)
+        confirmed(doing, forget.execute(owner)).await?;
+        shard.map(drop).map_err(|_| StoreError::Unusable("the server is not in `[store.servers]`".into()))
     }
 }

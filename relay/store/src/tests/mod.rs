@@ -18,6 +18,7 @@ mod moves;
 mod opening;
 mod postgres;
 mod postgres_servers;
+mod reshape;
 mod shard_laws;
 mod shards;
 mod slots;

@@ -74,7 +74,7 @@ impl Person {
 }
 
 /// All files of a store.
-const FILES: [&str; 4] = ["relay.db", "relay.db-wal", "relay.db-shm", "relay.journal"];
+pub(super) const FILES: [&str; 4] = ["relay.db", "relay.db-wal", "relay.db-shm", "relay.journal"];
 /// Contents of [`FILES`], as far as they exist.
 pub(super) type Copy = [Option<Vec<u8>>; 4];
 /// Index of the journal in [`FILES`].

@@ -8,6 +8,7 @@ mod link;
 mod load;
 mod operation;
 mod parts;
+mod resharding;
 mod shard_failures;
 mod shard_reports;
 mod shards;
