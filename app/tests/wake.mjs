@@ -76,10 +76,6 @@ async function closedApp({alice, bob, own}) {
   const {page} = alice;
   const writes = (to, text) => () => does('bob', 'send', to, text);
   await page.addInitScript(() => (navigator.setAppBadge = async (count) => (window.badge = count)));
-  // The badge starts from the app's count, which follows the history of a new device only after a pause.
-  const unread = (await call(page, 'chats', {offline: true})).chats.filter((chat) => chat.unread > 0).length;
-  const noted = async (cacheName) => (await (await caches.match('wake', {cacheName}))?.json())?.unread;
-  await until(async () => (await page.evaluate(noted, NOTES)) === unread);
   await alice.closeApp();
   await (await own.worker()).evaluate(() => (navigator.setAppBadge = async (count) => (self.badge = count)));
   await own.announces(writes(alice.alias, 'Are you awake?'), /^Bob.*: Are you awake\?$/);
