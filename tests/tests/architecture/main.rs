@@ -124,7 +124,8 @@ fn room_logic_is_in_folders_by_topic() {
 #[test]
 fn the_tables_of_the_vault_are_synchronous() {
     // These open or commit, wait for decryption, or do long work in steps.
-    let may_wait = ["vault/mod.rs", "vault/db/", "/clearing.rs", "/imported.rs", "/search_forms.rs", "/read_ahead.rs"];
+    let may_wait =
+        ["vault/mod.rs", "vault/db/", "/clearing.rs", "/imported.rs", "/search_forms.rs", "/read_ahead.rs"];
     let tree = Tree::read(&root(), "client");
     let violations = tree.files.values().filter(|file| {
         file.path.contains("/vault/")
