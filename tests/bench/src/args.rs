@@ -13,6 +13,8 @@ use crate::require::Requirement;
 pub(crate) enum Scenario {
     /// Many people who chat as real clients do, with typing, receipts, commits and logins.
     People,
+    /// The load of `people` on more and more shards, each with a node and a PostgreSQL server. Runs only if it is named.
+    Scale,
     /// Pairs of users on one relay, in a closed loop.
     Pairs,
     /// Pairs of users on different relays, in a closed loop.
@@ -78,6 +80,7 @@ impl Scenario {
     pub(crate) fn name(self) -> &'static str {
         match self {
             Self::People => "people",
+            Self::Scale => "scale",
             Self::Pairs => "pairs",
             Self::Federation => "federation",
             Self::Latency => "latency",
@@ -126,6 +129,17 @@ impl Scenario {
                 "p95_ms",
                 "p99_ms",
                 "cpu_us_per_message_ratio_to_baseline",
+            ],
+            Self::Scale => &[
+                "shards_2_node_cpu_us_per_message_ratio",
+                "shards_4_node_cpu_us_per_message_ratio",
+                "shards_8_node_cpu_us_per_message_ratio",
+                "shards_8_database_cpu_us_per_message_ratio",
+                "shards_8_owner_cpu_us_per_message_ratio",
+                "shards_8_p50_ms_ratio",
+                "shards_8_capped_per_s_ratio",
+                "shards_8_capped_per_s_ratio_to_previous",
+                "nodes_8_capped_per_s_ratio",
             ],
             Self::Pairs | Self::Federation => {
                 &["delivered_per_s", "relay_cpu_s_per_1000", "p50_ms", "p95_ms", "p99_ms"]
@@ -383,9 +397,24 @@ pub(crate) struct Args {
     /// People with one device each, of whom a fifth is offline (people, compare).
     #[arg(long, default_value_t = 10_000, value_parser = clap::value_parser!(u32).range(10..=28_000))]
     pub(crate) population: u32,
-    /// Another build of the relay, which is measured in turns with this one (people).
+    /// Another build of the relay, which is measured in turns with this one (people), or instead of it and without shards (scale).
     #[arg(long, value_name = "FILE")]
     pub(crate) baseline_relay: Option<PathBuf>,
+    /// Numbers of shards, separated by commas. 1 is a store that is not split (scale).
+    #[arg(long, value_delimiter = ',', default_value = "1,2,4,8", value_parser = clap::value_parser!(u32).range(1..=60))]
+    pub(crate) shards: Vec<u32>,
+    /// People for each shard (scale).
+    #[arg(long, default_value_t = 500, value_parser = clap::value_parser!(u32).range(10..=28_000))]
+    pub(crate) shard_people: u32,
+    /// Leave out commits and logins (scale).
+    #[arg(long)]
+    pub(crate) without_commits: bool,
+    /// Also find the highest rate if each node and each server has only this share of a core, such as 0.06. Needs root (scale).
+    #[arg(long, value_name = "CORES")]
+    pub(crate) cap: Option<f64>,
+    /// Maximum number of rates that are tried with --cap (scale).
+    #[arg(long, default_value_t = 6, value_parser = clap::value_parser!(u32).range(1..=20))]
+    pub(crate) steps: u32,
     /// Pairs of users who chat (pairs, federation, flood, silent, media, calls, compare).
     #[arg(long, default_value_t = 100, value_parser = clap::value_parser!(u32).range(1..=4096))]
     pub(crate) pairs: u32,
@@ -393,7 +422,7 @@ pub(crate) struct Args {
     #[arg(long, default_value_t = 16, value_parser = clap::value_parser!(u64).range(1..=SUBMIT_WINDOW))]
     pub(crate) outstanding: u64,
     /// Length of the measurement in seconds, after a warm-up (pairs, federation, latency, distance,
-    /// fanout, compare; people, dead-peer, flood, silent, media, calls: of each turn).
+    /// fanout, compare; people, scale, dead-peer, flood, silent, media, calls: of each turn).
     #[arg(long, default_value_t = 10, value_parser = clap::value_parser!(u64).range(1..=3600))]
     pub(crate) seconds: u64,
     /// Idle connections (idle, takeover, compare), or connections that never complete a request (silent).
@@ -418,11 +447,11 @@ pub(crate) struct Args {
     /// Messages per second to each of them, or of each pair (dead-peer, flood, silent, media, calls).
     #[arg(long, default_value_t = 4, value_parser = clap::value_parser!(u32).range(1..=1000))]
     pub(crate) rate: u32,
-    /// Messages per second of all users together (people, compare: 1,000; latency, distance: 200).
+    /// Messages per second of all users together (people, compare: 1,000; latency, distance: 200), or for each shard (scale: 100).
     #[arg(long, value_parser = clap::value_parser!(u32).range(10..=100_000))]
     pub(crate) per_second: Option<u32>,
     /// Repetitions of the measurement: each without and with the disturbance (dead-peer, flood,
-    /// silent, media, calls), or of the whole (people, kill, cold, commit, commands, compare).
+    /// silent, media, calls), or of the whole (people, scale, kill, cold, commit, commands, compare).
     #[arg(long, default_value_t = 3, value_parser = clap::value_parser!(u32).range(1..=100))]
     pub(crate) rounds: u32,
     /// Runs of each scenario, each on fresh relays. Figures are medians, lost messages are added
@@ -550,7 +579,9 @@ impl Args {
         }
         let can_run = |scenario: &Scenario| match scenario {
             Scenario::Takeover => self.nodes > 1,
-            Scenario::Lossy | Scenario::Month | Scenario::Import | Scenario::CallSetup => false,
+            Scenario::Lossy | Scenario::Month | Scenario::Import | Scenario::CallSetup | Scenario::Scale => {
+                false
+            }
             _ => true,
         };
         Scenario::value_variants().iter().copied().filter(can_run).collect()
@@ -592,7 +623,10 @@ mod tests {
         let with_nodes = parse(&["--store", "postgres://", "--nodes", "3"]).unwrap();
         let mut usual = Scenario::value_variants().to_vec();
         usual.retain(|scenario| {
-            !matches!(scenario, Scenario::Lossy | Scenario::Month | Scenario::Import | Scenario::CallSetup)
+            !matches!(
+                scenario,
+                Scenario::Lossy | Scenario::Month | Scenario::Import | Scenario::CallSetup | Scenario::Scale
+            )
         });
         assert_eq!(with_nodes.scenarios(), usual);
         assert_eq!(parse(&[]).unwrap().scenarios().len(), usual.len() - 1);

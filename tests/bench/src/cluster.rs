@@ -83,11 +83,8 @@ struct PostgresProcess {
 
 fn postgres_process(process: fs::DirEntry) -> Option<PostgresProcess> {
     let stat = fs::read_to_string(process.path().join("stat")).ok()?;
-    let (pid, fields) = stat.split_once(" (postgres) ")?;
-    // Fields 16 and 17 of proc_pid_stat(5).
-    let children: f64 =
-        fields.split(' ').skip(13).take(2).filter_map(|ticks| ticks.parse::<f64>().ok()).sum();
-    let seconds = machine::cpu_seconds(pid.parse().ok()?).ok()? + children / machine::TICKS_PER_SECOND;
+    let pid: u32 = stat.split_once(" (postgres) ")?.0.parse().ok()?;
+    let seconds = machine::cpu_seconds(pid).ok()? + machine::ended_children_seconds(pid);
     // All processes of a server run in its data folder.
     let lock = fs::read_to_string(process.path().join("cwd/postmaster.pid")).unwrap_or_default();
     Some(PostgresProcess { port: lock.lines().nth(3).and_then(|port| port.parse().ok()), seconds })

@@ -43,7 +43,7 @@ use anyhow::{Context as _, Result, bail};
 use clap::Parser as _;
 use posthouse_tests::Programs;
 
-use crate::args::Args;
+use crate::args::{Args, Scenario};
 use crate::relay::Setup;
 use crate::report::Row;
 use crate::stats::DeliveryError;
@@ -119,7 +119,8 @@ fn run(args: &Args) -> Result<RunResult> {
     };
     // After the build, which may use all cores, and before the runtime, whose threads inherit the
     // core.
-    let pinned = !args.shared_cores && machine::pin_generator();
+    let shares_cores = args.shared_cores || args.scenarios().contains(&Scenario::Scale);
+    let pinned = !shares_cores && machine::pin_generator();
     let cluster = args.store.clone().map(|url| cluster::Cluster { url, nodes: args.nodes });
     let setup = Setup { program, pinned, tls: args.tls, limits_loopback: false, many_files: false, cluster };
     let runtime =

@@ -78,6 +78,29 @@ fn ticks(stat: &str) -> Option<f64> {
     Some(user + kernel)
 }
 
+/// Returns the CPU seconds of the children of a process that have ended: fields 16 and 17 of proc_pid_stat(5).
+pub(crate) fn ended_children_seconds(pid: u32) -> f64 {
+    let stat = fs::read_to_string(format!("/proc/{pid}/stat")).unwrap_or_default();
+    let fields = stat.rsplit(')').next().unwrap_or_default().split_whitespace();
+    fields.skip(13).take(2).filter_map(|ticks| ticks.parse::<f64>().ok()).sum::<f64>() / TICKS_PER_SECOND
+}
+
+/// Returns for each of these processes its own id, followed by those of its children.
+pub(crate) fn families(parents: &[u32]) -> Vec<Vec<u32>> {
+    let with_parent = |process: fs::DirEntry| {
+        let pid: u32 = process.file_name().to_str()?.parse().ok()?;
+        let stat = fs::read_to_string(process.path().join("stat")).ok()?;
+        Some((pid, stat.rsplit_once(')')?.1.split_whitespace().nth(1)?.parse::<u32>().ok()?))
+    };
+    let mut families: Vec<Vec<u32>> = parents.iter().map(|parent| vec![*parent]).collect();
+    for (pid, parent) in fs::read_dir("/proc").into_iter().flatten().flatten().filter_map(with_parent) {
+        if let Some(family) = families.iter_mut().find(|family| family[0] == parent) {
+            family.push(pid);
+        }
+    }
+    families
+}
+
 /// Returns the resident memory of a process (`VmRSS`), in KiB.
 pub(crate) fn resident_kib(pid: u32) -> Result<u64> {
     status_kib(pid, "VmRSS")

@@ -12,7 +12,7 @@ use std::path::{Path, PathBuf};
 use anyhow::{Context as _, Result, bail};
 use posthouse_load::{Certificates, Endpoint};
 use posthouse_spec::Domain;
-use posthouse_tests::{RelayProgram, RunningRelay, signal};
+use posthouse_tests::{RelayProgram, RunningRelay, signal, tail};
 use rand::RngExt as _;
 use serde_json::Value;
 use tempfile::TempDir;
@@ -94,6 +94,29 @@ pub(crate) struct RelayProcess {
 impl Network {
     /// Starts a relay for each domain. Each accepts `sockets` connections.
     pub(crate) async fn start(domains: &[&str], setup: &Setup, sockets: u32) -> Result<Self> {
+        let mut network = Self::create(domains, setup, sockets)?;
+        network.launch().await?;
+        Ok(network)
+    }
+
+    /// Starts one relay whose store has a shard in each of these databases. Without any, it is not split.
+    pub(crate) async fn start_with_shards(urls: &[String], setup: &Setup, sockets: u32) -> Result<Self> {
+        let mut network = Self::create(&["r0.localhost"], setup, sockets)?;
+        if !urls.is_empty() {
+            let servers: Vec<String> =
+                urls.iter().enumerate().map(|(index, url)| format!("server{index:02} = '{url}'\n")).collect();
+            for node in network.all_nodes() {
+                let config = fs::read_to_string(node.program.config())?;
+                fs::write(node.program.config(), format!("{config}\n[store.servers]\n{}", servers.concat()))?;
+            }
+            let first = network.all_nodes().next().context("a relay has a node")?;
+            first.program.run(&["migrate", "--shards", &urls.len().to_string()]).await?;
+        }
+        network.launch().await?;
+        Ok(network)
+    }
+
+    fn create(domains: &[&str], setup: &Setup, sockets: u32) -> Result<Self> {
         let folder = tempfile::Builder::new()
             .prefix("posthouse-bench-")
             .tempdir()
@@ -123,10 +146,14 @@ impl Network {
             relays.push(relay);
         }
         fs::write(&overrides, book).with_context(|| format!("writing {}", overrides.display()))?;
-        for relay in nodes.iter_mut().chain(&mut relays) {
+        Ok(Self { relays, nodes, folder })
+    }
+
+    async fn launch(&mut self) -> Result<()> {
+        for relay in self.nodes.iter_mut().chain(&mut self.relays) {
             relay.start().await?;
         }
-        Ok(Self { relays, nodes, folder })
+        Ok(())
     }
 
     /// Starts `count` relays with generated domains.
@@ -149,6 +176,11 @@ impl Network {
     /// Returns the node that was the owner of the first relay at its start, if relays have several nodes.
     pub(crate) fn first_owner(&self) -> Option<&RelayProcess> {
         self.nodes.first()
+    }
+
+    /// Returns all processes in the order of their start.
+    pub(crate) fn all_nodes(&self) -> impl Iterator<Item = &RelayProcess> {
+        self.nodes.iter().chain(&self.relays)
     }
 
     /// Returns the relays for stopping and starting.
@@ -226,14 +258,23 @@ impl RelayProcess {
 
     /// Returns how many bytes of envelopes the relay has received from other relays.
     pub(crate) async fn bytes_received(&self) -> Result<u64> {
-        /// Name of the metric.
-        const COUNT: &str = "posthouse_envelope_bytes_received_total ";
-        let url = self.endpoint.url("/metrics");
-        let counts = self.endpoint.client()?.get(&url).send().await?.text().await?;
-        let line = counts.lines().find_map(|line| line.strip_prefix(COUNT));
-        line.map_or(Ok(0), |count| {
-            count.trim().parse().with_context(|| format!("the metric at {url} is not a number"))
-        })
+        let [bytes] = self.metrics(["posthouse_envelope_bytes_received_total"]).await?;
+        Ok(bytes as u64)
+    }
+
+    /// Returns for each metric the sum of its series.
+    pub(crate) async fn metrics<const N: usize>(&self, names: [&str; N]) -> Result<[f64; N]> {
+        let answer = self.endpoint.client()?.get(self.endpoint.url("/metrics")).send().await?;
+        let text = answer.error_for_status()?.text().await?;
+        Ok(names.map(|name| {
+            let series = text.lines().filter(|line| line.split([' ', '{']).next() == Some(name));
+            series.filter_map(|line| line.rsplit(' ').next()?.parse::<f64>().ok()).sum::<f64>()
+        }))
+    }
+
+    /// Returns the end of the log.
+    pub(crate) fn log(&self) -> String {
+        tail(&self.program.log())
     }
 
     /// Returns the CPU seconds of the running process.

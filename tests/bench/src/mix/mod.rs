@@ -14,6 +14,7 @@ use anyhow::Result;
 
 pub(crate) use population::{Population, Turn, Usage};
 pub(crate) use relay_line::RelayLine;
+pub(crate) use script::{Action, MESSAGES_PER_EVENT, Mix, ONLINE_SHARE};
 pub(crate) use xmpp_line::XmppLine;
 
 /// What one person tells the other.

@@ -23,6 +23,8 @@ const READING: Duration = Duration::from_secs(1);
 pub(super) struct Board {
     /// Actions that were ordered, and are not finished.
     pub(super) unfinished: usize,
+    /// The longest time that a finished action has taken.
+    pub(super) slowest_action: Duration,
     /// Messages that were sent.
     pub(super) sent: u64,
     /// Messages whose senders know that they were read.
@@ -75,8 +77,12 @@ impl<L: Line> Person<L> {
             tokio::select! {
                 order = orders.recv() => {
                     let Some(action) = order else { return Ok(()) };
+                    let began = Instant::now();
                     self.act(action).await?;
-                    self.board.send_modify(|board| board.unfinished -= 1);
+                    self.board.send_modify(|board| {
+                        board.unfinished -= 1;
+                        board.slowest_action = board.slowest_action.max(began.elapsed());
+                    });
                 }
                 signals = self.line.next(), if is_online => {
                     self.hear(signals?);

@@ -10,7 +10,7 @@ use tokio::time::{Instant, sleep_until, timeout};
 
 use super::Line;
 use super::person::{Board, Person};
-use super::script::{Action, Script, Step};
+use super::script::{Action, Mix, Script, Step};
 use crate::stats::{DeliveryError, Tally};
 
 /// Time before the measurement. It covers the life of a message, from the typing to the second receipt.
@@ -40,6 +40,7 @@ pub(crate) struct Usage {
 /// Result of a turn. Figures are for one delivered message, unless their names say otherwise.
 #[derive(Debug)]
 pub(crate) struct Turn {
+    pub(crate) sent_per_s: f64,
     pub(crate) delivered_per_s: f64,
     pub(crate) server_cpu_us: f64,
     pub(crate) database_cpu_us: f64,
@@ -49,11 +50,13 @@ pub(crate) struct Turn {
     pub(crate) typing_arrived: f64,
     /// Memory of the server at the end, in KiB.
     pub(crate) resident_kib: u64,
-    /// Latencies of the messages to connected people.
+    /// The longest time that an action such as a login or a commit has taken.
+    pub(crate) slowest_action: Duration,
+    /// Latencies of the messages to connected people, in the order of their arrival.
     pub(crate) latencies: Vec<Duration>,
 }
 
-/// People who are not connected between turns.
+/// People who play scripts. After a whole [`Population::turn`], nobody is connected.
 pub(crate) struct Population {
     orders: Vec<mpsc::Sender<Action>>,
     board: watch::Sender<Board>,
@@ -64,10 +67,13 @@ pub(crate) struct Population {
 struct Reading {
     at: Instant,
     usage: Usage,
+    sent: u64,
     delivered: u64,
     receipts_sent: u64,
     receipts_arrived: u64,
     typing_arrived: u64,
+    /// The slowest action since the previous reading.
+    slowest_action: Duration,
     /// Latencies since the previous reading.
     latencies: Vec<Duration>,
 }
@@ -92,8 +98,28 @@ impl Population {
         time: Duration,
         usage: impl AsyncFn() -> Result<Usage>,
     ) -> Result<Turn> {
-        let script = Script::new(self.orders.len(), rate, WARM_UP + time + RESERVE, &mut rand::rng());
-        self.perform(script.opening).await?;
+        let script = self.open(rate, Mix::Whole, time).await?;
+        let turn = self.play(script, time, usage).await;
+        self.finish().await?;
+        turn
+    }
+
+    /// Writes the script of a turn, and performs its opening.
+    pub(crate) async fn open(&mut self, rate: u32, mix: Mix, time: Duration) -> Result<Script> {
+        let mut script =
+            Script::new(self.orders.len(), rate, mix, WARM_UP + time + RESERVE, &mut rand::rng());
+        self.perform_each(Action::Leave, std::mem::take(&mut script.absent)).await?;
+        self.perform(std::mem::take(&mut script.opening)).await?;
+        Ok(script)
+    }
+
+    /// Plays a script after its opening. Calls `usage` at the beginning and at the end of the measurement.
+    pub(crate) async fn play(
+        &self,
+        script: Script,
+        time: Duration,
+        usage: impl AsyncFn() -> Result<Usage>,
+    ) -> Result<Turn> {
         let (start, is_measured) = (Instant::now(), Cell::new(false));
         let play = async {
             for (at, step) in script.timed {
@@ -118,7 +144,6 @@ impl Population {
             anyhow::Ok(last.since(&first))
         };
         let ((), turn) = tokio::join!(play, measure);
-        self.finish().await?;
         turn
     }
 
@@ -131,10 +156,15 @@ impl Population {
         self.check()
     }
 
-    /// Connects everybody until all messages and receipts have arrived, and then disconnects them.
-    async fn finish(&mut self) -> Result<()> {
+    /// Connects everybody, and waits until all messages and receipts have arrived.
+    pub(crate) async fn gather(&mut self) -> Result<()> {
         self.perform_all(Action::Connect).await?;
         self.wait(|board| board.tally.delivered >= board.sent && board.known_as_read >= board.sent).await?;
+        Ok(())
+    }
+
+    async fn finish(&mut self) -> Result<()> {
+        self.gather().await?;
         self.perform_all(Action::Leave).await
     }
 
@@ -155,22 +185,36 @@ impl Population {
     async fn read_at(&self, at: Instant, usage: &impl AsyncFn() -> Result<Usage>) -> Result<Reading> {
         sleep_until(at).await;
         let usage = usage().await?;
-        let mut latencies = Vec::new();
-        self.board.send_modify(|board| latencies = std::mem::take(&mut board.tally.latencies));
+        let (mut latencies, mut slowest_action) = (Vec::new(), Duration::ZERO);
+        self.board.send_modify(|board| {
+            latencies = std::mem::take(&mut board.tally.latencies);
+            slowest_action = std::mem::take(&mut board.slowest_action);
+        });
         let board = self.board.borrow();
         Ok(Reading {
             at: Instant::now(),
             usage,
+            sent: board.sent,
             delivered: board.tally.delivered,
             receipts_sent: board.receipts_sent,
             receipts_arrived: board.receipts_arrived,
             typing_arrived: board.typing_arrived,
+            slowest_action,
             latencies,
         })
     }
 
     async fn perform_all(&mut self, action: Action) -> Result<()> {
-        self.perform((0..self.orders.len()).map(|person| Step { person, action }).collect()).await
+        self.perform_each(action, 0..self.orders.len()).await
+    }
+
+    /// Has each of these people do the same, as fast as the server allows.
+    pub(crate) async fn perform_each(
+        &mut self,
+        action: Action,
+        people: impl IntoIterator<Item = usize>,
+    ) -> Result<()> {
+        self.perform(people.into_iter().map(|person| Step { person, action }).collect()).await
     }
 
     /// Has the steps done as fast as the server allows.
@@ -220,6 +264,7 @@ impl Reading {
         let each = |now: u64, before: u64| now.saturating_sub(before) as f64 / messages;
         let statements = self.usage.statements.zip(first.usage.statements);
         Turn {
+            sent_per_s: (self.sent - first.sent) as f64 / (self.at - first.at).as_secs_f64(),
             delivered_per_s: messages / (self.at - first.at).as_secs_f64(),
             server_cpu_us: (self.usage.server_s - first.usage.server_s) * 1e6 / messages,
             database_cpu_us: (self.usage.database_s - first.usage.database_s) * 1e6 / messages,
@@ -228,6 +273,7 @@ impl Reading {
             receipts_arrived: each(self.receipts_arrived, first.receipts_arrived),
             typing_arrived: each(self.typing_arrived, first.typing_arrived),
             resident_kib: self.usage.resident_kib,
+            slowest_action: self.slowest_action,
             latencies: self.latencies,
         }
     }

@@ -8,16 +8,27 @@ use rand::{Rng, RngExt as _};
 
 /// One of this many people is offline.
 const OFFLINE_ONE_IN: usize = 5;
+/// Share of the people who are online.
+pub(crate) const ONLINE_SHARE: f64 = 1.0 - 1.0 / OFFLINE_ONE_IN as f64;
 /// Messages for each commit, and for each login.
-const MESSAGES_PER_EVENT: usize = 100;
+pub(crate) const MESSAGES_PER_EVENT: usize = 100;
 /// Messages that wait for someone who returns, if the partner was online. With this many, logins fetch as much as is stored.
 const BACKLOG: usize = MESSAGES_PER_EVENT / (OFFLINE_ONE_IN - 1);
 /// Time from the typing notification to its message. Clients repeat the notification only after three seconds.
 const TYPING: Duration = Duration::from_secs(1);
 
+/// What accompanies the messages, apart from typing and receipts.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Mix {
+    /// Commits and logins.
+    Whole,
+    /// Neither of them.
+    WithoutCommits,
+}
+
 /// What a person is told to do.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Action {
+pub(crate) enum Action {
     /// Connect with the existing session, unless connected.
     Connect,
     /// Log in and connect.
@@ -40,7 +51,9 @@ pub(super) struct Step {
 
 /// The steps of one turn.
 #[derive(Debug, Default)]
-pub(super) struct Script {
+pub(crate) struct Script {
+    /// People who are offline at the beginning.
+    pub(super) absent: Vec<usize>,
     /// Steps that lead from nobody being connected to the state of a server that has run for a long time.
     pub(super) opening: Vec<Step>,
     /// Steps with their times, in order.
@@ -49,11 +62,11 @@ pub(super) struct Script {
 
 impl Script {
     /// Writes a script for an even number of at least ten people, who send `rate` messages per second at random times.
-    pub(super) fn new(people: usize, rate: u32, length: Duration, rng: &mut impl Rng) -> Self {
+    pub(super) fn new(people: usize, rate: u32, mix: Mix, length: Duration, rng: &mut impl Rng) -> Self {
         let mut online: Vec<usize> = (0..people).collect();
         online.shuffle(rng);
         let mut offline = online.split_off(people - people / OFFLINE_ONE_IN);
-        let mut script = Self::default();
+        let mut script = Self { absent: offline.clone(), ..Self::default() };
         script.opening.extend(online.iter().map(|&person| Step { person, action: Action::Connect }));
         // A turn is too short for a usual backlog to build up, so the opening sends what is missing.
         let mut missing = vec![0_usize; people];
@@ -73,6 +86,9 @@ impl Script {
             missing[sender ^ 1] = missing[sender ^ 1].saturating_sub(1);
             if rng.random_bool(last_seen_share.min(1.0)) {
                 script.add(at, sender, Action::TellLastSeen);
+            }
+            if mix == Mix::WithoutCommits {
+                continue;
             }
             if count % MESSAGES_PER_EVENT == MESSAGES_PER_EVENT / 2 {
                 let start = rng.random_range(0..online.len());
@@ -111,7 +127,8 @@ mod tests {
     #[test]
     fn a_script_has_the_mix_and_logins_fetch_about_as_much_as_is_stored() {
         const PEOPLE: usize = 10_000;
-        let script = Script::new(PEOPLE, 1000, Duration::from_secs(21), &mut StdRng::seed_from_u64(1));
+        let script =
+            Script::new(PEOPLE, 1000, Mix::Whole, Duration::from_secs(21), &mut StdRng::seed_from_u64(1));
         let count = |action: Action| script.timed.iter().filter(|(_, step)| step.action == action).count();
         let messages = count(Action::Send);
         assert!((19_000..21_000).contains(&messages), "{messages}");

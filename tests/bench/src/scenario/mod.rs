@@ -27,6 +27,7 @@ mod outage;
 mod pairs;
 mod people;
 mod room;
+mod scale;
 mod silent;
 mod takeover;
 
@@ -66,6 +67,7 @@ pub(crate) async fn run(scenario: Scenario, args: &Args, setup: &Setup) -> Resul
 async fn run_once(scenario: Scenario, args: &Args, setup: &Setup) -> Result<Row> {
     match scenario {
         Scenario::People => Box::pin(people::run(args, setup)).await,
+        Scenario::Scale => Box::pin(scale::run(args, setup)).await,
         Scenario::Pairs => pairs::run(scenario, 1, args, setup).await,
         Scenario::Federation => {
             let relays = distant(args)?;

@@ -140,7 +140,7 @@ pub(super) fn note(rounds: &mut Rounds, mut turn: Turn) {
 }
 
 /// Registers people, and gives each a room with a random partner. With several relays, partners are at different ones.
-async fn lines(homes: &[RelayApi], pairs: usize) -> Result<Vec<[RelayLine; 2]>> {
+pub(super) async fn lines(homes: &[RelayApi], pairs: usize) -> Result<Vec<[RelayLine; 2]>> {
     let home_of = |person: usize| {
         let (pair, relays) = (person / 2, homes.len());
         let distance = (person % 2) * (1 + pair / relays % (relays - 1).max(1));
