@@ -14,7 +14,7 @@ use super::search::{Search, Symptoms};
 use crate::args::Args;
 use crate::mix::{Action, MESSAGES_PER_EVENT, Mix, Population, Turn, Usage};
 use crate::scenario::{Rounds, home, people};
-use crate::stats::{percentile_ms, rounded};
+use crate::stats::rounded;
 use crate::tell;
 
 /// Time for the work that follows a burst, such as the messages of an opening or the deliveries of commits.
@@ -51,13 +51,18 @@ impl<'a> Subject<'a> {
     /// Measures what a message costs without caps.
     pub(super) async fn measure_messages(&mut self, rate: u32, rounds: &mut Rounds) -> Result<()> {
         let Measured { mut turn, cores, batch } = Box::pin(self.turn(rate, None)).await?;
+        let symptoms = Symptoms::of(&mut turn, rate, Duration::from_secs(self.args.seconds));
+        if let Some(fault) = symptoms.fault() {
+            tell(&format!("  warning: {fault} without caps, which distorts the costs; lower `--per-second`"));
+        }
+        rounds.note("overloaded", f64::from(u8::from(symptoms.fault().is_some())));
         for (name, cores) in cores.named() {
             rounds.note(format!("{name}_cpu_us_per_message"), cores * 1e6 / turn.delivered_per_s);
         }
         rounds.note("delivered_per_s", turn.delivered_per_s);
         rounds.note("receipts_arrived_per_message", turn.receipts_arrived);
         rounds.note("batch_items", batch);
-        rounds.note("p50_ms", percentile_ms(&mut turn.latencies, 50).unwrap_or(f64::NAN));
+        rounds.note("p50_ms", symptoms.p50_ms);
         rounds.note("node_rss_mib", self.fleet.largest_kib()? as f64 / 1024.0);
         rounds.note("machine_cores", cores.total() + cores.generator);
         Ok(())
