@@ -65,7 +65,7 @@ export type AccountSummary = {
   sign_in?: string | null;
   suspended?: SuspensionInfo | null;
   teams?: string[];
-  waiting: number;
+  waiting: number | null;
 };
 
 export type Alarm = {fix: string; what: string};
@@ -77,14 +77,14 @@ export type DeletionResult = AccountSummary & {copies?: string[]};
 export type DeviceAccess = {device: string; shut_out: boolean};
 
 export type DeviceSummary = {
-  bytes: number;
-  connected?: boolean;
+  bytes: number | null;
+  connected?: boolean | null;
   device: string;
   last_used?: number | null;
   linked?: number | null;
   linked_by?: string | null;
   shut_out?: boolean;
-  waiting: number;
+  waiting: number | null;
   waits_to_be_let_in?: boolean;
 };
 
@@ -267,7 +267,7 @@ export type Statistics = {
   rooms: number;
   suspended: number;
   version: string;
-  waiting: number;
+  waiting: number | null;
 };
 
 export type SuspensionInfo = {reason?: string | null; since: number};
