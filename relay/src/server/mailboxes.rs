@@ -4,8 +4,8 @@ use std::sync::{Arc, OnceLock, Weak};
 
 use posthouse_federation::rate_limit::Rate;
 use posthouse_relay_services::budget::rate_limit::SharedRateLimiter;
-use posthouse_relay_services::sessions::{Ephemerals, SessionContext, Sessions};
-use posthouse_relay_services::shards::{CatchUp, WakeIdentity};
+use posthouse_relay_services::sessions::{CatchUp, Ephemerals, SessionContext, Sessions};
+use posthouse_relay_services::shards::WakeIdentity;
 use posthouse_relay_services::wake::Wakes;
 use posthouse_relay_services::wake::sender::WakeSender;
 use posthouse_relay_services::wake::web_push::VapidKey;

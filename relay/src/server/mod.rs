@@ -10,6 +10,7 @@ mod balance;
 mod certificates;
 mod connection_limit;
 mod error;
+mod follow;
 mod held;
 mod listen;
 mod load;

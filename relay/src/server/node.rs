@@ -1,7 +1,6 @@
 //! A node of a relay whose store is in PostgreSQL. It follows the owner, and takes over when the lease is free. Only the
 //! database decides that; nodes never judge each other.
 
-use std::convert::Infallible;
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -11,7 +10,7 @@ use posthouse_relay_config::storage::StorageConfig;
 use posthouse_relay_operator::ready::Ready;
 use posthouse_relay_operator::{control, key_files};
 use posthouse_relay_services::blobs::storage::ChunkStorage;
-use posthouse_relay_services::cluster::owner::{Owner, OwnerRoutes, Port, Route};
+use posthouse_relay_services::cluster::owner::{OwnerRoutes, Port, Route};
 use posthouse_relay_services::cluster::routes::Routes;
 use posthouse_relay_services::cluster::socket::Sockets;
 use posthouse_relay_services::cluster::tls::NodeTls;
@@ -25,6 +24,7 @@ use tokio_util::task::TaskTracker;
 
 use super::balance::Balance;
 use super::error::StartError;
+use super::follow::{POLL, RETRY, keep_links};
 use super::held::HeldParts;
 use super::ports::{Ports, Routers};
 use super::process::Process;
@@ -32,10 +32,6 @@ use super::services::{Services, Started};
 use super::shard::ShardNode;
 use super::{listen, tasks};
 
-/// Interval between two looks at the lease.
-pub(super) const POLL: Duration = Duration::from_millis(100);
-/// Pause after an error of the database.
-pub(super) const RETRY: Duration = Duration::from_millis(500);
 /// Pause after this node was the owner or failed to become it, so that another one comes first.
 const YIELD: Duration = Duration::from_secs(1);
 /// Interval at which a node records that it runs, and looks for new keys.
@@ -140,25 +136,6 @@ fn listen_for_nodes(process: &Process, tls: &NodeTls, routes: &Routes) -> Result
     Ok(cluster.announce.clone().unwrap_or_else(|| address.to_string()))
 }
 
-/// Keeps a link to whichever other node holds a part of the store. `own` is the name of this node.
-pub(super) async fn keep_links(
-    tls: &NodeTls,
-    own: &str,
-    part: Part,
-    route: &Owner,
-    mut holder: watch::Receiver<Option<LeaseHolder>>,
-) -> Infallible {
-    loop {
-        let address = holder.borrow_and_update().as_ref().map(|holder| holder.node.clone());
-        // The lease may be that of an earlier process of this node, or of a command.
-        let address = address.filter(|address| address != own && address.contains(':'));
-        tokio::select! {
-            _ = holder.changed() => {}
-            _ = link::keep(tls, address.as_deref().unwrap_or_default(), part, route), if address.is_some() => {}
-        }
-    }
-}
-
 impl ClusterNode {
     fn shards(&self) -> ShardNode {
         ShardNode {
@@ -180,7 +157,7 @@ impl ClusterNode {
         let mut control = forward(Port::Control)
             .merge(control::server::router_of_process(Arc::clone(&self.process.config)));
         if self.routes.shards() > 0 {
-            clients = clients.merge(forward::to_shards(&self.routes));
+            clients = clients.merge(self.routes.router_to_shards());
             // The owner's metrics no longer describe the whole relay.
             control = control.merge(control::server::router_of_metrics(self.process.metrics.clone()));
         }

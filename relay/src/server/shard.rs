@@ -10,8 +10,8 @@ use posthouse_relay_services::cluster::link;
 use posthouse_relay_services::cluster::owner::{Owner, OwnerRoutes, Port, Route};
 use posthouse_relay_services::cluster::routes::Routes;
 use posthouse_relay_services::cluster::tls::NodeTls;
-use posthouse_relay_services::sessions::Ephemerals;
-use posthouse_relay_services::shards::{CatchUp, Exchange, WakeIdentity};
+use posthouse_relay_services::sessions::{CatchUp, Ephemerals};
+use posthouse_relay_services::shards::{Exchange, WakeIdentity};
 use posthouse_relay_services::{http, inquiries};
 use posthouse_relay_store::{Candidate, Layout, Lease, LeaseHolder, Part, Postgres, Store, StoreError};
 use tokio::sync::watch;
@@ -21,9 +21,9 @@ use tokio_util::task::TaskTracker;
 
 use super::balance::Balance;
 use super::error::StartError;
+use super::follow::{POLL, RETRY, keep_links};
 use super::held::HeldParts;
 use super::mailboxes::Mailboxes;
-use super::node::{POLL, RETRY, keep_links};
 use super::process::Process;
 use super::tasks;
 

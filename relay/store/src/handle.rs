@@ -15,7 +15,6 @@ use tokio::task::JoinHandle;
 use tokio_util::sync::CancellationToken;
 
 use super::accounts::checked_chains::CheckedChains;
-use super::accounts::greeting::Greeting;
 use super::engine::cache::{Caches, Needs};
 use super::engine::conn::Conn;
 use super::engine::data_folder::FolderLock;
@@ -33,10 +32,10 @@ use super::postgres::database::Postgres;
 use super::postgres::lease::Lease;
 use super::postgres::takeover;
 use super::queues::lane_sync::{LaneSync, SlotLanes};
-use super::types::{Session, StoreCallbacks};
+use super::types::{Greeting, Session, StoreCallbacks};
 use crate::engine::columns::Row;
+use crate::engine::parts::layout::Layout;
 use crate::outages::Outages;
-use crate::shards::layout::Layout;
 
 /// The relay's store. Clones share one database, one journal and one writer.
 #[derive(Clone)]

@@ -87,7 +87,6 @@ pub use self::accounts::cards::CardOutcome;
 pub use self::accounts::checked_chains::SHORT_CHAIN;
 pub use self::accounts::data::AccountData;
 pub use self::accounts::deletions::{DeleteOutcome, DeletedAccount, Deletion};
-pub use self::accounts::greeting::Greeting;
 pub use self::accounts::invites::InviteRow;
 pub use self::accounts::notices::{NoticeRow, ReportRow};
 pub use self::accounts::statistics::{AccountCount, AccountFilter, DeviceCount, DeviceUse, RelayCount};
@@ -101,6 +100,9 @@ pub use self::engine::error::StoreError;
 pub use self::engine::former_copy::{FORMER as FORMER_STORE, KEEP_FORMER_DAYS, expire_former_copy};
 pub use self::engine::inspect::FolderGuard;
 pub use self::engine::open::{FILE as STORE_FILE, FILES as STORE_FILES};
+pub use self::engine::parts::lanes::{Parcel, ParcelSeq, SHARD_PATIENCE, ShardBacklog};
+pub use self::engine::parts::layout::{Layout, MAX_SHARDS, Part, Parts};
+pub use self::engine::parts::open_ends::OpenEnd;
 pub use self::engine::writer::{BATCH_ITEMS, COMMIT_SECONDS};
 pub use self::handle::Store;
 pub use self::peers::canaries::{CanaryOutcome, CanaryPosition, Nonce};
@@ -124,13 +126,10 @@ pub use self::rooms::forks::{Contradiction, Fork, KnownFork};
 pub use self::rooms::room::{Advance, CreateRoomOutcome, RoomRow, RoomState, StepOutcome};
 pub use self::rooms::statistics::RoomCount;
 pub use self::rooms::tickets::Invitation;
-pub use self::shards::ends::OpenEnd;
-pub use self::shards::lanes::{Parcel, ParcelSeq, SHARD_PATIENCE, ShardBacklog};
-pub use self::shards::layout::{Layout, MAX_SHARDS, Part, Parts};
 pub use self::shards::receive::IfAhead;
 pub use self::types::{
-    AppendOutcome, ClaimOutcome, ExpiredCounts, HelloOutcome, IncomingLaneId, KeyPackageStock, LaneId,
-    LaneItem, LaneStatus, MailboxItem, RegisterOutcome, Session, SessionOutcome, StockedKeyPackage,
+    AppendOutcome, ClaimOutcome, ExpiredCounts, Greeting, HelloOutcome, IncomingLaneId, KeyPackageStock,
+    LaneId, LaneItem, LaneStatus, MailboxItem, RegisterOutcome, Session, SessionOutcome, StockedKeyPackage,
     StoreCallbacks, SubmitOutcome, WakeEvent,
 };
 pub use self::upkeep::{Claim, Upkeep};

@@ -7,7 +7,7 @@ use std::time::Duration;
 use parking_lot::{Mutex, MutexGuard};
 use tokio::time::Instant;
 
-use crate::shards::layout::Part;
+use crate::engine::parts::layout::Part;
 
 /// Time for which a failure counts if the service is not used again.
 const KEEP: Duration = Duration::from_secs(24 * 60 * 60);

@@ -11,6 +11,7 @@ use posthouse_spec::client::socket::SlotPush;
 use posthouse_spec::envelope::LaneClass;
 use posthouse_spec::{
     AliasName, Domain, Incarnation, KeyPackageHash, LaneSeq, MailboxSeq, Millis, Number, RoomId, Signed,
+    SlotChange,
 };
 
 /// Identifies an outgoing lane.
@@ -167,6 +168,17 @@ pub enum ClaimOutcome {
     Claimed(ClaimedKeyPackages),
     /// The account is unknown at this relay.
     UnknownAccount,
+}
+
+/// The state of a device that connects.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub struct Greeting {
+    /// Whether its account is suspended, or the device is shut out.
+    pub is_barred: bool,
+    /// The last change that [`Store::slots_after`](crate::Store::slots_after) would return, or 0.
+    pub last_slot: SlotChange,
+    /// The same as [`Store::assigned_name`](crate::Store::assigned_name). A shard has no names.
+    pub name: Option<AliasName>,
 }
 
 /// Result of a device's `client-hello`.

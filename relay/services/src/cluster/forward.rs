@@ -1,17 +1,15 @@
-//! Forwards HTTP requests to the owner, or to a shard.
+//! Forwards HTTP requests to the owner.
 
 use std::time::Duration;
 
 use axum::extract::Request;
 use axum::http::StatusCode;
 use axum::response::{IntoResponse as _, Response};
-use axum::routing::any;
 use axum::{Json, Router};
 use posthouse_spec::client::Refusal;
 use tokio::time::{Instant, timeout};
 
 use super::owner::{Owner, Port};
-use super::routes::Routes;
 use crate::error::ApiError;
 
 /// Maximum time that a request waits for an owner. It is longer than a takeover.
@@ -23,18 +21,6 @@ const HEALTH_TIMEOUT: Duration = Duration::from_secs(3);
 pub fn router(owner: &Owner, port: Port) -> Router {
     let owner = owner.clone();
     Router::new().fallback(move |request| async move { forward(&owner, port, request).await })
-}
-
-/// Returns a router for the requests that a device's shard answers.
-pub fn to_shards(routes: &Routes) -> Router {
-    let routes = routes.clone();
-    let forward = any(move |request| async move {
-        let sent = routes.send_to_mailbox(Port::Clients, request, Instant::now() + PATIENCE).await;
-        sent.map_or_else(|refusal| refusal, |(response, _)| response)
-    });
-    crate::http::SHARD_PATHS
-        .into_iter()
-        .fold(Router::new(), |router, path| router.route(path, forward.clone()))
 }
 
 pub(super) async fn forward(owner: &Owner, port: Port, request: Request) -> Response {

@@ -4,20 +4,26 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use anyhow::Context as _;
+use axum::Router;
 use axum::body::{Body, to_bytes};
 use axum::extract::Request;
 use axum::http::HeaderValue;
 use axum::http::header::{AUTHORIZATION, CONTENT_TYPE};
 use axum::response::Response;
+use axum::routing::any;
 use posthouse_relay_store::Part;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 use tokio::time::{Instant, timeout_at};
 use tokio_util::sync::CancellationToken;
 
+use super::admission::{ADMIT, Admission};
 use super::forward::{PATIENCE, unavailable};
 use super::owner::{Owner, Port};
-use crate::shards::{ADMIT, Admission};
+
+/// The paths that a device's shard serves, if the store has shards.
+pub(crate) const SHARD_PATHS: [&str; 5] =
+    ["/v1/mailbox", "/v1/mailbox/ephemerals", "/v1/wake", "/v1/wake/mutes", "/v1/wake/test"];
 
 /// Maximum size of the answer of another part, bytes.
 const MAX_ANSWER: usize = 16 * 1024 * 1024;
@@ -87,6 +93,16 @@ impl Routes {
             anyhow::bail!("{part} refuses: {}", String::from_utf8_lossy(&why));
         }
         Ok((answer.into_body(), ended))
+    }
+
+    /// Returns a router for the requests that a device's shard answers.
+    pub fn router_to_shards(&self) -> Router {
+        let routes = self.clone();
+        let forward = any(move |request| async move {
+            let sent = routes.send_to_mailbox(Port::Clients, request, Instant::now() + PATIENCE).await;
+            sent.map_or_else(|refusal| refusal, |(response, _)| response)
+        });
+        SHARD_PATHS.into_iter().fold(Router::new(), |router, path| router.route(path, forward.clone()))
     }
 
     /// Sends a device's request to the part with its mailbox. Returns the response, and the token that is cancelled when its route

@@ -14,9 +14,9 @@ use posthouse_spec::client::Refusal;
 
 use super::usage::Usage;
 use crate::app::{App, RequestIntake, ShardApp};
+use crate::cluster::admission::Admission;
 use crate::error::ApiError;
 use crate::sessions::SessionContext;
-use crate::shards::Admission;
 
 /// Maximum time that a request waits until its shard knows the device.
 const CATCH_UP_TIMEOUT: Duration = Duration::from_secs(10);

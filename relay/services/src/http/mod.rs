@@ -39,13 +39,10 @@ use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
 use crate::app::{App, MetricsAccess, ShardApp};
+use crate::cluster::admission::ADMIT;
+use crate::cluster::routes::SHARD_PATHS;
 use crate::error::unify_body;
 use crate::sessions::tunnel;
-use crate::shards::ADMIT;
-
-/// The paths that a device's shard serves, if the store has shards.
-pub(crate) const SHARD_PATHS: [&str; 5] =
-    ["/v1/mailbox", "/v1/mailbox/ephemerals", "/v1/wake", "/v1/wake/mutes", "/v1/wake/test"];
 
 /// Returns the router of the whole API.
 pub fn router(app: App) -> Router {
@@ -70,7 +67,7 @@ pub fn router_for_nodes(app: App) -> Router {
         .with_state(app)
 }
 
-/// Returns a shard's router for [`SHARD_PATHS`].
+/// Returns a shard's router for the requests of its devices.
 pub fn router_of_shard(app: ShardApp) -> Router {
     let [mailbox, ephemerals, wake, mutes, test] = SHARD_PATHS;
     Router::new()

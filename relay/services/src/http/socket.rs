@@ -12,10 +12,10 @@ use posthouse_spec::client::Refusal;
 
 use super::auth::Caller;
 use crate::accounts::store_failed;
+use crate::cluster::admission::Admission;
 use crate::error::{ApiError, ApiResult};
 use crate::sessions::tunnel::{self, TunnelReader};
 use crate::sessions::{ConnectionPermit, SessionContext, serve, with_limits};
-use crate::shards::Admission;
 
 /// Upgrades the connection to a WebSocket.
 ///

@@ -10,9 +10,9 @@ use posthouse_spec::limits::MAX_EPHEMERAL_LEAVES;
 use posthouse_spec::peer::ephemeral::EphemeralItem;
 use posthouse_spec::{Domain, RoomId};
 
+use super::ephemeral_lanes::EphemeralLanes;
 use super::live::Sessions;
 use crate::network::Network;
-use crate::shards::EphemeralLanes;
 
 /// Delivers ephemerals to local devices and other relays. Clones share the state.
 #[derive(Clone)]

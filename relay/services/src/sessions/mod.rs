@@ -11,7 +11,9 @@
 //! send them to the devices.
 
 mod answers;
+mod catch_up;
 mod connection;
+mod ephemeral_lanes;
 mod ephemerals;
 pub(crate) mod frames;
 mod live;
@@ -24,6 +26,7 @@ mod slot_output;
 pub(crate) mod tunnel;
 mod writer;
 
+pub use self::catch_up::CatchUp;
 pub(crate) use self::connection::say_goodbye;
 pub use self::connection::{serve, with_limits};
 pub use self::ephemerals::Ephemerals;

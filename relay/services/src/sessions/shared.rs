@@ -12,10 +12,10 @@ use posthouse_spec::{AccountId, Domain, MailboxSeq, SlotChange};
 use tokio::time::Instant;
 
 use super::answers::Answers;
+use super::catch_up::CatchUp;
 use super::ephemerals::Ephemerals;
 use super::live::{ConnectedDevice, Sessions};
 use crate::budget::rate_limit::SharedRateLimiter;
-use crate::shards::CatchUp;
 
 /// The parts of the relay that all connections use.
 pub struct SessionContext {

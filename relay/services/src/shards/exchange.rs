@@ -1,10 +1,7 @@
-//! The tasks and routes with which one part of a store deals with the others.
+//! What the tasks and routes of one part of a store share.
 
-use std::sync::Arc;
 use std::time::Duration;
 
-use axum::Router;
-use axum::routing::post;
 use futures::FutureExt as _;
 use posthouse_federation::Clock;
 use posthouse_relay_store::{Part, Store};
@@ -12,11 +9,9 @@ use posthouse_spec::client::Refusal;
 use tokio_util::sync::CancellationToken;
 use tokio_util::task::TaskTracker;
 
-use super::catch_up::{self, CatchUp};
-use super::{ends, lanes};
 use crate::cluster::routes::Routes;
 use crate::error::{ApiError, ApiResult};
-use crate::sessions::Ephemerals;
+use crate::sessions::{CatchUp, Ephemerals};
 
 /// Pause before a request to another part is repeated.
 pub(super) const RETRY: Duration = Duration::from_millis(100);
@@ -40,23 +35,6 @@ pub struct Exchange {
 }
 
 impl Exchange {
-    /// Starts the tasks. Returns the router for the requests of other parts.
-    pub fn start(self) -> Router {
-        let (layout, exchange) = (self.store.layout(), Arc::new(self));
-        for peer in layout.others().iter() {
-            exchange.spawn(lanes::pull(Arc::clone(&exchange), peer));
-        }
-        let router = Router::new().route(lanes::ROUTE, post(lanes::serve));
-        let router = if layout.is_shard() {
-            exchange.spawn(catch_up::run(Arc::clone(&exchange)));
-            router.route(ends::PATH, post(ends::drain))
-        } else {
-            exchange.spawn(ends::announce_all(Arc::clone(&exchange)));
-            router.route(catch_up::PATH, post(catch_up::lane_head))
-        };
-        router.with_state(exchange)
-    }
-
     pub(super) fn spawn(&self, task: impl Future<Output = ()> + Send + 'static) {
         self.tasks.spawn(self.stop.clone().run_until_cancelled_owned(task).map(drop).boxed());
     }

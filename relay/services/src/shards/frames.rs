@@ -3,19 +3,11 @@
 //! A frame is its type in one byte, a position in eight, the length of its payload in four, and the payload. Parcels and ephemerals go
 //! in the body of the response, and acknowledgements in that of the request. Unknown types are skipped.
 
-use std::collections::BTreeMap;
-use std::sync::Arc;
-
 use axum::body::{Body, BodyDataStream};
 use bytes::{Buf as _, BufMut as _, Bytes, BytesMut};
 use futures::{FutureExt as _, StreamExt as _};
-use parking_lot::Mutex;
-use posthouse_relay_store::{Parcel, ParcelSeq, Part, Parts};
-use posthouse_spec::Cbor as _;
-use posthouse_spec::client::socket::EphemeralPush;
+use posthouse_relay_store::{Parcel, ParcelSeq};
 use tokio::sync::mpsc;
-
-use crate::metrics::EPHEMERALS_DROPPED;
 
 const PARCEL: u8 = 1;
 const EPHEMERAL: u8 = 2;
@@ -24,8 +16,6 @@ const ACK: u8 = 3;
 const HEAD: usize = 13;
 /// Bytes from which no more is added to a batch of frames.
 const BATCH_BYTES: usize = 1024 * 1024;
-/// Maximum number of ephemerals that wait for another part.
-pub(super) const MAX_EPHEMERALS: usize = 4096;
 
 #[derive(Debug, PartialEq, Eq)]
 pub(super) enum Frame {
@@ -102,32 +92,6 @@ impl FrameReader {
             ACK => Some(Frame::Ack(seq)),
             _ => None,
         })
-    }
-}
-
-/// The way for ephemerals to the other parts. They travel with the parcels, but only while a stream is open. Clones share it.
-#[derive(Debug, Clone, Default)]
-pub struct EphemeralLanes(Arc<Mutex<BTreeMap<Part, mpsc::Sender<Bytes>>>>);
-
-impl EphemeralLanes {
-    /// Returns the ephemerals for a new stream to a part. The queue of an older stream ends.
-    pub(super) fn open(&self, to: Part) -> mpsc::Receiver<Bytes> {
-        let (sender, receiver) = mpsc::channel(MAX_EPHEMERALS);
-        self.0.lock().insert(to, sender);
-        receiver
-    }
-
-    /// Sends an ephemeral to other parts. Never blocks.
-    pub(crate) fn send(&self, parts: Parts, ephemeral: &EphemeralPush) {
-        if parts.is_empty() {
-            return;
-        }
-        let (body, lanes) = (Bytes::from(ephemeral.to_cbor()), self.0.lock());
-        for part in parts.iter() {
-            if lanes.get(&part).is_none_or(|lane| lane.try_send(body.clone()).is_err()) {
-                metrics::counter!(EPHEMERALS_DROPPED, "reason" => "slow-shard").increment(1);
-            }
-        }
     }
 }
 

@@ -16,7 +16,7 @@ use tokio::sync::mpsc;
 use tokio::time::{Instant, sleep, sleep_until};
 
 use super::exchange::{Exchange, RETRY};
-use super::frames::{Frame, FrameReader, MAX_EPHEMERALS, channel, encode};
+use super::frames::{Frame, FrameReader, channel, encode};
 use crate::error::ApiResult;
 
 pub(super) const ROUTE: &str = "/lane/{receiver}/{after}";
@@ -137,11 +137,12 @@ async fn send(
     mut ephemerals: mpsc::Receiver<Bytes>,
     chunks: mpsc::Sender<Bytes>,
 ) -> anyhow::Result<std::convert::Infallible> {
+    let ephemerals_at_once = ephemerals.max_capacity();
     loop {
         let mut waiting = Vec::new();
         tokio::select! {
             biased;
-            count = ephemerals.recv_many(&mut waiting, MAX_EPHEMERALS) => anyhow::ensure!(count > 0, "there is a newer stream"),
+            count = ephemerals.recv_many(&mut waiting, ephemerals_at_once) => anyhow::ensure!(count > 0, "there is a newer stream"),
             () = exchange.store.until_parcels(to, position) => {}
         }
         let parcels = exchange.store.parcels(to, position).await?;

@@ -2,20 +2,15 @@
 //!
 //! Each part runs an [`Exchange`], at whichever node has its lease. `lanes` pulls the parcels and ephemerals of every other part, in
 //! `frames`. With `catch_up` a shard makes sure that it has everything that the owner has decided so far, and with `ends` the owner
-//! finds out when no message of an epoch is on its way any more. An [`Admission`] lets a shard serve a device without knowing its
-//! session.
+//! finds out when no message of an epoch is on its way any more.
 
-mod admission;
 mod catch_up;
 mod ends;
 mod exchange;
 mod frames;
 mod lanes;
+mod start;
 mod wake_key;
 
-pub(crate) use self::admission::ADMIT;
-pub use self::admission::Admission;
-pub use self::catch_up::CatchUp;
 pub use self::exchange::Exchange;
-pub use self::frames::EphemeralLanes;
 pub use self::wake_key::WakeIdentity;

@@ -1,7 +1,7 @@
 //! What the handshake of a connection reads, in one statement.
 
 use posthouse_relay_rules::mailbox::MailboxKey;
-use posthouse_spec::{AccountId, AliasName, DeviceId, SlotChange};
+use posthouse_spec::{AccountId, DeviceId, SlotChange};
 
 use super::sessions::is_shut;
 use crate::engine::error::StoreError;
@@ -9,6 +9,7 @@ use crate::engine::lookup::LookupStatement;
 use crate::engine::rows::Batch;
 use crate::handle::Store;
 use crate::queues::slots::visible;
+use crate::types::Greeting;
 
 const GREETINGS: LookupStatement<MailboxKey, Greeting> = LookupStatement {
     batch: Batch {
@@ -36,17 +37,6 @@ const GREETINGS: LookupStatement<MailboxKey, Greeting> = LookupStatement {
         Ok((who, Greeting { is_barred: row.number(2)? > 0, last_slot: SlotChange(row.number(3)?), name }))
     },
 };
-
-/// The state of a device that connects.
-#[derive(Debug, Clone, Default, PartialEq, Eq)]
-pub struct Greeting {
-    /// Whether its account is suspended, or the device is shut out.
-    pub is_barred: bool,
-    /// The last change that [`Store::slots_after`] would return, or 0.
-    pub last_slot: SlotChange,
-    /// The same as [`Store::assigned_name`]. A shard has no names.
-    pub name: Option<AliasName>,
-}
 
 impl Store {
     /// Returns the state of a device that connects.

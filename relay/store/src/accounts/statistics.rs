@@ -8,12 +8,12 @@ use posthouse_spec::{AccountId, AliasName, DeviceId, Millis};
 use super::suspensions::Suspension;
 use crate::engine::columns::{Row, sql};
 use crate::engine::error::StoreError;
+use crate::engine::parts::changes::Change;
+use crate::engine::parts::layout::Part;
 use crate::engine::query::Query;
 use crate::engine::rows::Batch;
 use crate::engine::tx::Tx;
 use crate::handle::Store;
-use crate::shards::changes::Change;
-use crate::shards::layout::Part;
 
 /// A day, milliseconds.
 const DAY_MS: u64 = 24 * 60 * 60 * 1000;

@@ -10,10 +10,10 @@ use sqlx::AssertSqlSafe;
 use crate::engine::columns::{Row, sql};
 use crate::engine::error::StoreError;
 use crate::engine::items::{ItemKind, NewItem};
+use crate::engine::parts::changes::Change;
 use crate::engine::query::Query;
 use crate::engine::tx::Tx;
 use crate::handle::Store;
-use crate::shards::changes::Change;
 use crate::types::WakeEvent;
 
 /// Number of items that are read at a time when a mailbox is searched.

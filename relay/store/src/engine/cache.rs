@@ -1,30 +1,21 @@
 //! State that the writer caches between transactions, so that a message needs no database reads. It
 //! is dropped when a transaction fails, because it may then be ahead of the database.
 
-use std::collections::HashSet;
-use std::sync::Arc;
-
 use posthouse_relay_rules::lane::Ledger;
 use posthouse_relay_rules::mailbox::{DeviceState, MailboxKey, NumberWindow};
 use posthouse_relay_rules::quota::Backlog;
-use posthouse_relay_rules::room::Roster;
-use posthouse_spec::room::RoomContext;
 use posthouse_spec::slot::SlotKind;
-use posthouse_spec::{
-    AccountId, Domain, Epoch, Incarnation, LaneSeq, MailboxSeq, RoomId, SlotChange, SlotTag, SlotVersion,
-};
+use posthouse_spec::{Domain, Incarnation, LaneSeq, MailboxSeq, RoomId, SlotChange, SlotTag, SlotVersion};
 
 use super::aged_map::AgedMap;
 use super::room_cache::{RoomCache, SharedRosters};
+use crate::engine::parts::lanes::ParcelSeq;
+use crate::engine::parts::layout::Part;
 use crate::maps::HashMap;
-use crate::shards::lanes::ParcelSeq;
-use crate::shards::layout::Part;
 use crate::types::{IncomingLaneId, LaneId};
 
 /// Maximum entries of each cache. A larger cache loses those that were not used for the longest time.
 const MAX_ENTRIES: usize = 65_536;
-/// Maximum past epochs of a room whose rosters are cached.
-const MAX_PAST_ROSTERS: usize = 8;
 
 /// An active device of this relay.
 #[derive(Debug, Clone)]
@@ -97,71 +88,6 @@ impl LaneEntry {
     /// are.
     pub(crate) fn shift(&mut self, shift: u64) {
         self.base += shift;
-    }
-}
-
-/// A room at its current epoch.
-#[derive(Debug, Clone)]
-pub(crate) struct RoomEntry {
-    pub(crate) hub: Domain,
-    pub(crate) epoch: Epoch,
-    pub(crate) context: RoomContext,
-    pub(crate) active: bool,
-    /// Whether the operator has closed the room at this relay.
-    pub(crate) closed: bool,
-    pub(crate) roster: Arc<Roster>,
-    /// Local accounts that have blocked the other member of a direct chat.
-    pub(crate) muted: HashSet<AccountId>,
-    /// Local devices that receive nothing from the room, because their invitation was withheld.
-    pub(crate) excluded: HashSet<MailboxKey>,
-    past: HashMap<Epoch, Arc<Roster>>,
-}
-
-impl RoomEntry {
-    pub(crate) fn new(
-        hub: Domain,
-        epoch: Epoch,
-        context: RoomContext,
-        active: bool,
-        roster: Roster,
-        excluded: HashSet<MailboxKey>,
-    ) -> Self {
-        let roster = Arc::new(roster);
-        Self {
-            hub,
-            epoch,
-            context,
-            active,
-            closed: false,
-            roster,
-            muted: HashSet::new(),
-            excluded,
-            past: HashMap::default(),
-        }
-    }
-
-    /// Returns the room in its next epoch. The caller must know that the same accounts are muted.
-    pub(crate) fn advanced(mut self, hub: Domain, context: RoomContext, roster: Roster) -> Self {
-        // Late messages are mostly of the epoch that has just ended. Older rosters of a huge group would take much memory.
-        self.past = HashMap::from_iter([(self.epoch, Arc::clone(&self.roster))]);
-        Self { hub, context, epoch: self.epoch.next(), roster: Arc::new(roster), ..self }
-    }
-
-    /// Checks whether a local device receives the messages of the room.
-    pub(crate) fn delivers_to(&self, who: &MailboxKey) -> bool {
-        !self.closed && !self.muted.contains(&who.account) && !self.excluded.contains(who)
-    }
-
-    /// Returns the roster of an epoch, if it is cached.
-    pub(crate) fn roster_of(&self, epoch: Epoch) -> Option<Arc<Roster>> {
-        if epoch == self.epoch { Some(self.roster.clone()) } else { self.past.get(&epoch).cloned() }
-    }
-
-    pub(crate) fn cache_past_roster(&mut self, epoch: Epoch, roster: Arc<Roster>) {
-        if self.past.len() >= MAX_PAST_ROSTERS {
-            self.past.clear();
-        }
-        self.past.insert(epoch, roster);
     }
 }
 

@@ -12,11 +12,11 @@ use super::items::{DeferredItem, NewItem};
 use super::recent_queue::QueueEntry;
 use super::record::{SlotRow, Windows};
 use super::unsettled_slots::SlotNotice;
+use crate::engine::parts::changes::Change;
+use crate::engine::parts::lanes::{Parcel, ParcelSeq};
+use crate::engine::parts::layout::Part;
+use crate::engine::parts::open_ends::OpenEnd;
 use crate::maps::{HashMap, HashSet};
-use crate::shards::changes::Change;
-use crate::shards::ends::OpenEnd;
-use crate::shards::lanes::{Parcel, ParcelSeq};
-use crate::shards::layout::Part;
 use crate::types::{IncomingLaneId, LaneId, LaneIncarnation, WakeEvent};
 
 /// Changes that are not written yet.

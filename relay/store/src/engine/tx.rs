@@ -28,11 +28,11 @@ use super::recent_queue::RecentQueues;
 use super::record::{CursorRow, DeviceRow, LaneRow, Record, delete_unreferenced, empty_mailboxes};
 use super::room_cache::SharedRosters;
 use super::unsettled::{MAX_BYTES, Unsettled};
+use super::waiting_slot_lanes::WaitingSlotLanes;
+use crate::engine::parts::lanes::ShardLanes;
+use crate::engine::parts::layout::{Layout, Parts};
+use crate::engine::parts::open_ends::OpenEnds;
 use crate::maps::HashMap;
-use crate::queues::slot_lanes::WaitingSlotLanes;
-use crate::shards::ends::OpenEnds;
-use crate::shards::lanes::ShardLanes;
-use crate::shards::layout::{Layout, Parts};
 use crate::types::{LaneId, LaneIncarnation};
 
 /// State that the writer shares with the [`Store`](crate::Store) handles.

@@ -14,9 +14,9 @@ use posthouse_spec::{LaneSeq, MailboxSeq};
 use super::items::NewItem;
 use super::record::{CursorRow, Record, Windows};
 use super::unsettled_slots::{SlotNotice, UnsettledSlots};
+use crate::engine::parts::lanes::{Parcel, ParcelSeq};
+use crate::engine::parts::layout::Part;
 use crate::maps::{HashMap, HashSet};
-use crate::shards::lanes::{Parcel, ParcelSeq};
-use crate::shards::layout::Part;
 use crate::types::{IncomingLaneId, LaneId};
 
 /// Maximum time until a change is settled. Tests settle explicitly.

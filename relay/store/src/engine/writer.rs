@@ -20,8 +20,8 @@ use super::fair_queue::FairQueue;
 use super::pace::Pace;
 use super::pending::Notifications;
 use super::tx::Tx;
-use crate::shards::lanes::SHARD_PATIENCE;
-use crate::shards::layout::Parts;
+use crate::engine::parts::lanes::SHARD_PATIENCE;
+use crate::engine::parts::layout::Parts;
 use crate::types::StoreCallbacks;
 
 /// Metric: number of jobs in a transaction of the store.

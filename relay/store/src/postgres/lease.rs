@@ -13,9 +13,7 @@ use tokio_util::task::AbortOnDropHandle;
 
 use super::database::Postgres;
 use super::key_files::{self, KeyFiles};
-use super::reshard::RESHARDING;
 use super::schema;
-use super::shards::RETIRED;
 use crate::engine::columns::{Row, sql};
 use crate::engine::commit::commit;
 use crate::engine::error::StoreError;
@@ -29,6 +27,10 @@ const RENEWAL: Duration = Duration::from_secs(1);
 const PATIENCE: Duration = Duration::from_secs(LEASE_SECONDS as u64 - 1);
 /// Maximum time to create the tables, or to put back keys.
 const LONG_TIMEOUT: Duration = Duration::from_secs(60);
+/// The state of the owner's lease until the new shards are in place.
+pub(super) const RESHARDING: &str = "resharding";
+/// The state of a shard's lease while and after the shard is replaced or moved.
+pub(super) const RETIRED: &str = "retired";
 /// Condition for the rows of nodes that run.
 pub(super) const RUNNING: &str = "seen > now() - interval '5 seconds'";
 

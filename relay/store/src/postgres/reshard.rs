@@ -13,20 +13,18 @@ use sqlx::AssertSqlSafe;
 
 use super::database::Postgres;
 use super::key_files::{self, KeyFiles};
-use super::lease::check_active;
+use super::lease::{RESHARDING, check_active};
 use super::schema;
 use super::shards::{self, LIST_AS_UNUSED, ShardPlace};
 use super::snapshots::Snapshots;
 use super::transfer::replace_tables;
 use crate::engine::commit::{commit, confirmed};
 use crate::engine::error::StoreError;
+use crate::engine::parts::layout::{Layout, MAX_SHARDS, Part};
 use crate::engine::query::{Connection, Query};
 use crate::reshape::folders::PartFolders;
 use crate::reshape::pool::Pool;
-use crate::shards::layout::{Layout, MAX_SHARDS, Part};
 
-/// The state of the owner's lease until the new shards are in place.
-pub(super) const RESHARDING: &str = "resharding";
 /// Maximum bytes that a shard's schema takes from the name of another one. The rest of its name has at most 17.
 const MAX_PREFIX: usize = 46;
 

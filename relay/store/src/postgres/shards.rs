@@ -6,7 +6,7 @@ use posthouse_spec::Domain;
 use sqlx::AssertSqlSafe;
 
 use super::database::Postgres;
-use super::lease::RUNNING;
+use super::lease::{RETIRED, RUNNING};
 use super::schema;
 use super::takeover::end_former_writer;
 use crate::engine::commit::{commit, confirmed};
@@ -15,8 +15,6 @@ use crate::engine::query::{Connection, Query};
 
 /// The migration that added shards.
 pub(super) const SHARDS: i64 = 39;
-/// The state of a shard's lease while and after the shard is replaced or moved.
-pub(super) const RETIRED: &str = "retired";
 /// Lists the current shards among those to drop.
 pub(super) const LIST_AS_UNUSED: &str =
     "INSERT INTO unused_shards (server, name) SELECT server, name FROM shards ON CONFLICT DO NOTHING";

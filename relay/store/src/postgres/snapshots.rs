@@ -12,8 +12,8 @@ use crate::engine::commit::commit;
 use crate::engine::data_folder::open_private_file;
 use crate::engine::error::StoreError;
 use crate::engine::open::{FILE, connect_with, migrate_through, options};
+use crate::engine::parts::layout::Part;
 use crate::engine::query::Connection;
-use crate::shards::layout::Part;
 
 /// Maximum attempts to hold all writers at once.
 const ATTEMPTS: u32 = 5;

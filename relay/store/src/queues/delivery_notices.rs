@@ -17,10 +17,10 @@ use super::inbound::PlaceOutcome;
 use crate::engine::columns::sql;
 use crate::engine::error::StoreError;
 use crate::engine::items::{ItemKind, NewItem, Submitter};
+use crate::engine::parts::changes::Change;
+use crate::engine::parts::layout::Part;
 use crate::engine::query::Query;
 use crate::engine::tx::Tx;
-use crate::shards::changes::Change;
-use crate::shards::layout::Part;
 
 impl Tx {
     /// Returns the encrypted mark of a local device's message.

@@ -24,6 +24,7 @@ use crate::engine::cache::{Needs, SlotCounters, SlotEntry};
 use crate::engine::columns::{Row, sql};
 use crate::engine::error::StoreError;
 use crate::engine::items::octets;
+use crate::engine::parts::changes::LocalWriter;
 use crate::engine::query::Query;
 use crate::engine::record::SlotRow;
 use crate::engine::rows::{Batch, limit};
@@ -72,13 +73,6 @@ const EXPIRED_SLOTS: Batch = Batch {
     tail: ")",
     doing: "delete expired slots",
 };
-
-/// The local device that writes a slot.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) struct LocalWriter {
-    pub(crate) who: MailboxKey,
-    pub(crate) device: i64,
-}
 
 /// What has become of a slot's new content.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

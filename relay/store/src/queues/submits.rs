@@ -8,13 +8,14 @@ use posthouse_spec::client::socket::Submit;
 use posthouse_spec::envelope::LaneClass;
 use posthouse_spec::{AccountId, Domain, Millis, RoomId};
 
-use crate::engine::cache::{Needs, RoomEntry};
+use crate::engine::cache::Needs;
 use crate::engine::error::StoreError;
 use crate::engine::items::{ItemKind, NewItem, Submitter};
+use crate::engine::parts::changes::Change;
+use crate::engine::parts::layout::Part;
+use crate::engine::room_cache::RoomEntry;
 use crate::engine::tx::Tx;
 use crate::handle::Store;
-use crate::shards::changes::Change;
-use crate::shards::layout::Part;
 use crate::types::{LaneId, SubmitOutcome};
 
 /// Maximum body size, in bytes, of a device that may not write in a room. Its client still sends

@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 
 use crate::engine::data_folder::{io_error, make_folder};
 use crate::engine::error::StoreError;
-use crate::shards::layout::{Layout, Part};
+use crate::engine::parts::layout::{Layout, Part};
 
 /// Name of the temporary folder.
 const FOLDER: &str = "parts.unfinished";

@@ -15,8 +15,8 @@ use super::folders::PartFolders;
 use crate::engine::data_folder::{io_error, open_private_file};
 use crate::engine::error::StoreError;
 use crate::engine::open::{FILE, connect_with, latest_known_migration, migrate_through, options};
+use crate::engine::parts::layout::{Layout, Part};
 use crate::engine::query::{Connection, Query};
-use crate::shards::layout::{Layout, Part};
 
 const TABLES: &str = include_str!("sql/tables.sql");
 const FIND_STRAYS: &str = include_str!("sql/find_strays.sql");

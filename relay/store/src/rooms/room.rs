@@ -16,11 +16,11 @@ use posthouse_spec::{AccountId, Cbor, CommitHash, DeviceId, Domain, Epoch, Milli
 use super::exclusions::Exclusions;
 use super::rosters::{roster_entry, roster_query};
 use super::tickets::Invitation;
-use crate::engine::cache::RoomEntry;
 use crate::engine::columns::{Row, sql};
 use crate::engine::error::StoreError;
 use crate::engine::items::{ItemKind, NewItem, Relays};
 use crate::engine::query::{Connection, Query};
+use crate::engine::room_cache::RoomEntry;
 use crate::engine::rows::Batch;
 use crate::engine::tx::Tx;
 use crate::handle::Store;

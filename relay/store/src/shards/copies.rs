@@ -8,10 +8,10 @@ use posthouse_relay_rules::mailbox::MailboxKey;
 use posthouse_spec::cbor::{Reader, Writer};
 use posthouse_spec::{AccountId, Domain, Epoch, Malformed, RoomId};
 
-use super::changes::Change;
-use super::layout::Parts;
 use crate::engine::columns::{Row, sql};
 use crate::engine::error::StoreError;
+use crate::engine::parts::changes::Change;
+use crate::engine::parts::layout::Parts;
 use crate::engine::query::{Connection, Query, Value};
 use crate::engine::record::encoding::{read_optional, write_optional};
 use crate::engine::rows::{Batch, Insert};

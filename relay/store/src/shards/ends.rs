@@ -1,69 +1,26 @@
 //! Epochs that a commit has ended, but whose end the owner has not announced yet.
 
-use parking_lot::Mutex;
 use posthouse_spec::{Domain, Epoch, Millis, RoomId};
-use tokio::sync::Notify;
 
-use super::changes::Change;
-use super::layout::Parts;
-use crate::engine::columns::{Row, sql};
+use crate::engine::columns::sql;
 use crate::engine::error::StoreError;
-use crate::engine::query::{Connection, Query};
+use crate::engine::parts::changes::Change;
+use crate::engine::parts::layout::Parts;
+use crate::engine::parts::open_ends::OpenEnd;
+use crate::engine::query::Query;
 use crate::engine::tx::Tx;
 use crate::handle::Store;
-
-/// An epoch of which messages may still be on their way between shards.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub struct OpenEnd {
-    /// The room.
-    pub room: RoomId,
-    /// The epoch.
-    pub epoch: Epoch,
-    /// The shards that had members in it.
-    pub shards: Parts,
-    hub: Domain,
-}
-
-/// The committed open ends that nobody has taken yet. Those of a room are in the order of their epochs.
-#[derive(Debug)]
-pub(crate) struct OpenEnds {
-    ends: Mutex<Vec<OpenEnd>>,
-    added: Notify,
-}
-
-impl OpenEnds {
-    pub(crate) async fn load(conn: &mut Connection) -> Result<Self, StoreError> {
-        let rows = conn.script("SELECT room, epoch, hub, parts FROM open_ends ORDER BY room, epoch").await;
-        let end = |row: &Row| {
-            let (room, epoch) = (row.fixed(0, RoomId::from_slice)?, Epoch(row.number(1)?));
-            Ok(OpenEnd { room, epoch, hub: row.domain(2)?, shards: Parts(row.number(3)?) })
-        };
-        let ends = rows
-            .map_err(StoreError::sql("read the open ends of epochs"))?
-            .iter()
-            .map(end)
-            .collect::<Result<_, StoreError>>()?;
-        Ok(Self { ends: Mutex::new(ends), added: Notify::new() })
-    }
-
-    pub(crate) fn extend(&self, ends: Vec<OpenEnd>) {
-        if !ends.is_empty() {
-            self.ends.lock().extend(ends);
-            self.added.notify_one();
-        }
-    }
-}
 
 impl Store {
     /// Returns the open ends that no earlier call has returned since the store was opened.
     #[must_use]
     pub fn take_open_ends(&self) -> Vec<OpenEnd> {
-        std::mem::take(&mut self.shared().open_ends.ends.lock())
+        self.shared().open_ends.take()
     }
 
     /// Waits until there may be new open ends.
     pub async fn until_open_ends(&self) {
-        self.shared().open_ends.added.notified().await;
+        self.shared().open_ends.until_added().await;
     }
 
     /// Tells devices and other relays that this relay sends nothing more in an epoch. Each of its shards must have applied the commit,

@@ -15,12 +15,12 @@
 //! - The end of an epoch must not overtake a message of that epoch, because devices then delete its keys. So the owner announces the
 //!   end only when every shard of the room has applied the commit, and its earlier parcels have been acknowledged (`ends`).
 //!
+//! The layout, the changes, and the state of lanes and ends in memory are in `engine::parts`, because the writer needs them.
+//!
 //! The store does not carry parcels itself. A store that is not split has only the owner's part, and makes all changes in place.
 
-pub(crate) mod changes;
 pub(crate) mod copies;
 pub(crate) mod ends;
 pub(crate) mod lanes;
-pub(crate) mod layout;
 pub(crate) mod receive;
 pub(crate) mod send;

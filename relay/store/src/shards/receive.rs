@@ -6,14 +6,14 @@ use posthouse_spec::client::delivery::Failure;
 use posthouse_spec::envelope::{LaneClass, Undelivered};
 use posthouse_spec::{AccountId, Domain, Epoch, Millis, RoomId};
 
-use super::changes::{Change, decode};
-use super::lanes::{Parcel, ParcelSeq};
-use super::layout::Part;
 use crate::accounts::cards::MAX_CARDS;
 use crate::accounts::wakes::{is_card, wakes};
 use crate::engine::cache::Needs;
 use crate::engine::error::StoreError;
 use crate::engine::items::{ItemKind, NO_ROOM, NewItem};
+use crate::engine::parts::changes::{Change, decode};
+use crate::engine::parts::lanes::{Parcel, ParcelSeq};
+use crate::engine::parts::layout::Part;
 use crate::engine::tx::Tx;
 use crate::engine::welcomes;
 use crate::handle::Store;

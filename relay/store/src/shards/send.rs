@@ -7,13 +7,13 @@ use posthouse_relay_rules::room::{FanOut, Roster};
 use posthouse_spec::Domain;
 use posthouse_spec::envelope::SlotItem;
 
-use super::changes::Change;
-use super::layout::{Part, Parts};
 use crate::engine::error::StoreError;
 use crate::engine::items::{ItemKind, NewItem};
+use crate::engine::parts::changes::Change;
+use crate::engine::parts::changes::LocalWriter;
+use crate::engine::parts::layout::{Part, Parts};
 use crate::engine::query::Query;
 use crate::engine::tx::Tx;
-use crate::queues::slots::LocalWriter;
 
 /// The destinations of a message that other parts serve.
 #[derive(Debug, Default)]

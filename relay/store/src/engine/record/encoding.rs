@@ -11,8 +11,8 @@ use posthouse_spec::{Cbor, Incarnation, Malformed, Number};
 
 use super::{CursorRow, DeviceRow, LaneRow, Record, SlotRow, WindowRow};
 use crate::engine::items::{ItemKind, NewItem, Submitter};
-use crate::shards::lanes::{Parcel, ParcelSeq};
-use crate::shards::layout::Part;
+use crate::engine::parts::lanes::{Parcel, ParcelSeq};
+use crate::engine::parts::layout::Part;
 use crate::types::IncomingLaneId;
 
 /// Format version. A program that reads a later version refuses the store.

@@ -19,8 +19,8 @@ use super::query::{Connection, Query};
 use super::rows::{Batch, CHUNKS, Insert};
 use super::welcomes;
 use crate::engine::items::NewItem;
-use crate::shards::lanes::{Parcel, ParcelSeq};
-use crate::shards::layout::Part;
+use crate::engine::parts::lanes::{Parcel, ParcelSeq};
+use crate::engine::parts::layout::Part;
 use crate::types::IncomingLaneId;
 
 /// Maximum items that one statement deletes.

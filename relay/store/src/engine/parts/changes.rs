@@ -10,7 +10,13 @@ use posthouse_spec::{AccountId, Cbor, Domain, Epoch, Malformed, RoomId};
 
 use crate::engine::items::NewItem;
 use crate::engine::record::encoding::{read_item, read_optional, write_item, write_optional};
-use crate::queues::slots::LocalWriter;
+
+/// The local device that writes a slot.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) struct LocalWriter {
+    pub(crate) who: MailboxKey,
+    pub(crate) device: i64,
+}
 
 /// A field of a change.
 trait Field: Sized {

@@ -14,7 +14,7 @@ const HEADER: &str = "posthouse-admission";
 
 /// What a shard must know to serve a device.
 #[derive(Debug, Clone, Serialize, Deserialize)]
-pub struct Admission {
+pub(crate) struct Admission {
     account: AccountId,
     device: DeviceId,
     expires: u64,
