@@ -7,7 +7,7 @@ use tokio::sync::Notify;
 use super::layout::Parts;
 use crate::engine::columns::Row;
 use crate::engine::error::StoreError;
-use crate::engine::query::Connection;
+use crate::engine::query::{Connection, Query};
 
 /// An epoch of which messages may still be on their way between shards.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -30,7 +30,7 @@ pub(crate) struct OpenEnds {
 
 impl OpenEnds {
     pub(crate) async fn load(conn: &mut Connection) -> Result<Self, StoreError> {
-        let rows = conn.script("SELECT room, epoch, hub, parts FROM open_ends ORDER BY room, epoch").await;
+        let rows = Query::new("SELECT room, epoch, hub, parts FROM open_ends ORDER BY room, epoch").fetch_all(conn).await;
         let end = |row: &Row| {
             let (room, epoch) = (row.fixed(0, RoomId::from_slice)?, Epoch(row.number(1)?));
             Ok(OpenEnd { room, epoch, hub: row.domain(2)?, shards: Parts(row.number(3)?) })
