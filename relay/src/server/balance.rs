@@ -12,13 +12,14 @@ const SHARD: usize = 2;
 #[derive(Debug)]
 pub(super) struct Balance {
     own: String,
+    shards: u8,
     running: Vec<String>,
     holders: BTreeMap<Part, String>,
 }
 
 impl Balance {
-    pub(super) fn new(own: String) -> Self {
-        Self { own, running: Vec::new(), holders: BTreeMap::new() }
+    pub(super) fn new(own: String, shards: u8) -> Self {
+        Self { own, shards, running: Vec::new(), holders: BTreeMap::new() }
     }
 
     pub(super) fn set_running(&mut self, nodes: Vec<String>) {
@@ -38,9 +39,10 @@ impl Balance {
         self.excess() == 0
     }
 
-    /// Checks whether moving a shard from this node to another one would spread the work better.
+    /// Checks whether moving a shard from this node to another one would spread the work better. That is unknown while a part is
+    /// free, and a slow cluster would give up one shard after the other.
     pub(super) fn should_give_up(&self) -> bool {
-        self.excess() > SHARD
+        self.holders.len() > usize::from(self.shards) && self.excess() > SHARD
     }
 
     /// Returns how much more work this node has than the one with the least.
@@ -63,12 +65,14 @@ mod tests {
         let mut holders: BTreeMap<_, _> = (0..=shards).map(|part| (Part(part), names[0].clone())).collect();
         let view = |own: &String, holders: &BTreeMap<Part, String>| Balance {
             own: own.clone(),
+            shards,
             running: names.clone(),
             holders: holders.clone(),
         };
         while let Some(giver) = names.iter().find(|node| view(node, &holders).should_give_up()) {
             let shard = *holders.iter().rfind(|(_, holder)| *holder == giver).unwrap().0;
             holders.remove(&shard);
+            assert!(names.iter().all(|node| !view(node, &holders).should_give_up()));
             let taker = names.iter().find(|node| view(node, &holders).should_take()).unwrap();
             assert_ne!(taker, giver);
             holders.insert(shard, taker.clone());

@@ -77,7 +77,7 @@ pub(super) async fn start(
     let node = Arc::new(ClusterNode {
         process: Arc::clone(process),
         database: database.clone(),
-        balance: Arc::new(Mutex::new(Balance::new(name.clone()))),
+        balance: Arc::new(Mutex::new(Balance::new(name.clone(), routes.shards()))),
         name,
         tls,
         held: HeldParts::new(routes.shards()),
