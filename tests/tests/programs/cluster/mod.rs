@@ -39,12 +39,11 @@ async fn conversations_pass_with_shards() -> anyhow::Result<()> {
     run_again_with_shards(4, &CONVERSATIONS, &NEED_SQLITE).await
 }
 
-/// Between them: other relays, receipts, typing, an invitation of several accounts, wake-ups, a move and a suspension.
+/// Between them: other relays, receipts, typing, wake-ups, a move and a suspension. `shard_failures` invites several accounts at once.
 #[tokio::test]
 async fn a_few_conversations_pass_with_shards() -> anyhow::Result<()> {
     let names = [
         "a_message_is_sent_delivered_and_read_and_its_writer_knows",
-        "a_group_across_three_relays_is_read_by_everybody",
         "a_device_is_woken_once_and_the_push_service_learns_nothing_else",
         "a_running_device_follows_by_itself_there_and_back",
         "the_operator_and_the_people_hear_from_each_other",

@@ -30,7 +30,9 @@ pub(crate) struct OpenEnds {
 
 impl OpenEnds {
     pub(crate) async fn load(conn: &mut Connection) -> Result<Self, StoreError> {
-        let rows = Query::new("SELECT room, epoch, hub, parts FROM open_ends ORDER BY room, epoch").fetch_all(conn).await;
+        let rows = Query::new("SELECT room, epoch, hub, parts FROM open_ends ORDER BY room, epoch")
+            .fetch_all(conn)
+            .await;
         let end = |row: &Row| {
             let (room, epoch) = (row.fixed(0, RoomId::from_slice)?, Epoch(row.number(1)?));
             Ok(OpenEnd { room, epoch, hub: row.domain(2)?, shards: Parts(row.number(3)?) })
