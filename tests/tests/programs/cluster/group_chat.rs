@@ -17,6 +17,10 @@ use super::fixture::{Cluster, DOMAIN};
 
 /// Interval between two messages of a person.
 const TICK: Duration = Duration::from_millis(1500);
+/// Maximum number of a person's messages that have not reached everybody. So the load adapts to a slow machine.
+const MAX_AHEAD: u64 = 8;
+/// Number of the founder's messages for each commit.
+const MESSAGES_PER_COMMIT: u64 = 2;
 /// Time after which a call leaves its message or its commit to the background, milliseconds.
 const CALL_MS: u64 = 500;
 /// Notices that show a broken promise.
@@ -162,13 +166,17 @@ impl Member {
     async fn act(&mut self) -> Result<()> {
         let (number, commits, may_commit) = {
             let mut tally = self.tally.lock();
-            if tally.is_over {
+            let arrived = tally.arrived.iter().filter(|((_, author), _)| *author == self.alias);
+            let slowest = arrived.map(|(_, number)| *number).min().unwrap_or(0);
+            if tally.is_over || tally.sent[&self.alias] >= slowest + MAX_AHEAD {
                 return Ok(());
             }
             let number = *tally.sent.entry(self.alias.clone()).and_modify(|last| *last += 1).or_default();
             (number, tally.commits.len(), self.last_commit.is_none_or(|id| tally.commits.contains(&id)))
         };
-        if let Some(member) = self.promotes.clone().filter(|_| may_commit) {
+        if let Some(member) =
+            self.promotes.clone().filter(|_| may_commit && number % MESSAGES_PER_COMMIT == 0)
+        {
             self.rpc.call("typing", json!({ "with": self.room, "timeout_ms": CALL_MS })).await?;
             let method = if commits % 2 == 0 { "room_promote" } else { "room_demote" };
             let params = json!({ "room": self.room, "member": member, "timeout_ms": CALL_MS });
