@@ -7,12 +7,13 @@ use futures::future::BoxFuture;
 use futures::stream::FuturesUnordered;
 use posthouse_runtime::time::Instant;
 
+use crate::connection::system::MAX_CHUNKS_AT_ONCE;
 use crate::error::ClientError;
 
 /// Maximum number of chunks that are transferred at once, if they pass only the own relay.
 const NEAR: usize = 4;
 /// The same for chunks from another relay. Between relays on TCP, each chunk has only 256 KiB on its way, so a long link needs many.
-const DISTANT: usize = 16;
+const DISTANT: usize = MAX_CHUNKS_AT_ONCE;
 /// Time in which the chunks that are transferred at once should arrive. On a slow line one chunk after the other arrives before the
 /// connection breaks, and messages do not wait long behind them.
 const TARGET: Duration = Duration::from_secs(5);

@@ -59,7 +59,8 @@ impl Download<'_> {
         let (folder, numbered) = (self.context.vault.files().clone(), chunks.clone().into_iter().enumerate());
         let (here, missing): (Vec<_>, Vec<_>) =
             blocking(move || Ok(numbered.partition(|(_, chunk)| folder.has_all(&[*chunk])))).await?;
-        let saving = here.is_empty().then_some(saving);
+        // A download can take long, and a hidden file would keep its plaintext after a crash, even if the message is deleted.
+        let saving = (here.is_empty() && saving.leaves_no_trace()).then_some(saving);
         let is_distant = is_new && self.file.relay != self.context.owner.alias.domain;
         // Separately, because the chunks that are here say nothing about the speed of the line.
         for some in [here, missing] {

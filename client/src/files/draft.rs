@@ -31,6 +31,11 @@ impl Draft {
         nameless_file(folder).map_or_else(|| Self::hidden(folder), |file| Ok(Self { file, path: None }))
     }
 
+    /// Checks whether nothing stays of it if the process is killed.
+    pub(super) fn is_nameless(&self) -> bool {
+        self.path.is_none()
+    }
+
     fn hidden(folder: &Path) -> io::Result<Self> {
         delete_abandoned(folder);
         let path = folder.join(format!("{}{:016x}{}", HIDDEN.0, rand::random::<u64>(), HIDDEN.1));

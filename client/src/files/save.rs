@@ -59,6 +59,11 @@ impl Saving {
         Ok(Self { draft, target, is_numbered, name, size, opener, written: Mutex::default() })
     }
 
+    /// Checks whether no plaintext stays on the disk if the process is killed.
+    pub(crate) fn leaves_no_trace(&self) -> bool {
+        self.draft.is_nameless()
+    }
+
     /// Decrypts a chunk, and writes it to its place.
     pub(crate) fn write(&self, number: usize, sealed: &[u8]) -> Result<(), FileFault> {
         let damaged = || FileFault::Damaged { name: self.name.clone() };

@@ -18,6 +18,8 @@ use crate::error::ClientError;
 
 /// A browser follows redirects by itself.
 pub(crate) const SEES_REDIRECTS: bool = false;
+/// Maximum number of chunks that are requested at once. With HTTP/1.1 a browser runs only six requests, and the others would time out.
+pub(crate) const MAX_CHUNKS_AT_ONCE: usize = 4;
 /// Time for which an upload may show no progress although it goes on. A browser shows none: this allows 4 KB a second.
 pub(crate) const UNSEEN_UPLOAD: Duration = Duration::from_secs(240);
 

@@ -18,6 +18,8 @@ pub(crate) use self::socket::{SocketReader, SocketWriter, open_socket};
 
 /// Whether a redirect is returned as it is, so that the caller can check where it leads.
 pub(crate) const SEES_REDIRECTS: bool = true;
+/// Maximum number of chunks that are requested at once.
+pub(crate) const MAX_CHUNKS_AT_ONCE: usize = 16;
 /// Time for which an upload may show no progress although it goes on.
 pub(crate) const UNSEEN_UPLOAD: Duration = Duration::ZERO;
 /// Length of the parts in which a body is sent, bytes.
