@@ -25,8 +25,9 @@ use crate::retry::Backoff;
 const MAX_REQUESTS: usize = 16;
 /// Maximum number of chunks that are read from one relay at once.
 const MAX_BLOBS: usize = 16;
-/// Maximum number of requests and chunks together. With lanes and ephemerals, that makes the 32 streams that a relay admits.
-const MAX_EXCHANGES: usize = 24;
+/// Maximum number of requests and chunks together. With lanes and ephemerals, that leaves four of the 32 streams that a relay admits
+/// for hellos, and for streams whose end it has not seen yet.
+const MAX_EXCHANGES: usize = 20;
 /// Maximum number of ephemerals that are being sent to one relay.
 const MAX_EPHEMERALS: usize = 4;
 /// Maximum number of frames from one relay above [`SMALL_FRAME`](crate::codec::SMALL_FRAME) that
