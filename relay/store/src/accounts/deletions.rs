@@ -232,6 +232,7 @@ impl Tx {
             .await
             .map_err(StoreError::sql(doing))?;
         if let Some(row) = row {
+            self.restrict_account(&id).await?;
             return deleted_account(&row);
         }
         self.close_mailboxes(&id, |_| true).await?;

@@ -139,7 +139,8 @@ impl Tx {
              SELECT ?1, ?2, ?3 WHERE NOT EXISTS (SELECT 1 FROM deletions WHERE account = ?1) ON CONFLICT DO NOTHING RETURNING since",
         );
         if self.rows(doing, query.bind(id).bind(sql(now.0)).bind(reason)).await?.is_empty() {
-            return Ok(());
+            // The first request may still be waiting for the shard.
+            return self.restrict_account(account).await;
         }
         self.rows(doing, Query::new("DELETE FROM sessions WHERE account = ?").bind(id)).await?;
         self.restrict_account(account).await?;

@@ -69,7 +69,10 @@ impl Postgres {
         let places = self.new_places(if count == 1 { 0 } else { count });
         match Box::pin(self.replace_shards(&mut owner, domain, &places, folder, now)).await {
             Ok(mut done) => {
-                for place in shards::unused(&mut owner).await? {
+                let unused = shards::unused(&mut owner).await.map_err(|error| {
+                    StoreError::Unusable(format!("{error}; the shards were replaced, and nodes can start"))
+                })?;
+                for place in unused {
                     let dropped = self.drop_shard(&mut owner, &place).await;
                     done.not_dropped.extend(dropped.err().map(|error| (place, error)));
                 }

@@ -24,7 +24,7 @@ use crate::engine::cache::{Needs, SlotCounters, SlotEntry};
 use crate::engine::columns::{Row, sql};
 use crate::engine::error::StoreError;
 use crate::engine::items::octets;
-use crate::engine::parts::changes::LocalWriter;
+use crate::engine::parts::changes::{Change, LocalWriter};
 use crate::engine::query::Query;
 use crate::engine::record::SlotRow;
 use crate::engine::rows::{Batch, limit};
@@ -196,11 +196,15 @@ impl Tx {
     async fn put_slot(&mut self, now: Millis, who: &MailboxKey, slot: SlotItem) -> Result<bool, StoreError> {
         let Some(device) = self.device(who).await?.map(|entry| entry.id) else { return Ok(false) };
         let (own, writer) = (self.own.clone(), Some(LocalWriter { who: *who, device }));
+        let parts =
+            self.slot_roster(&slot).await?.map(|roster| self.parts_for_slots(&roster)).unwrap_or_default();
+        if !parts.iter().all(|to| self.lane_admits(to, slot.body.len() as u64)) {
+            // The device gets no confirmation, and sends the slot again.
+            return Ok(false);
+        }
         let placed = self.place_slot(now, &own, writer, slot.clone()).await?;
-        if placed == Placed::Written
-            && let Some(roster) = self.slot_roster(&slot).await?
-        {
-            self.share_slot(&roster, &own, writer, &slot);
+        if placed == Placed::Written {
+            self.tell_all(parts, Change::Slot { origin: own, writer, slot });
         }
         Ok(placed != Placed::Dropped)
     }
@@ -213,7 +217,12 @@ impl Tx {
             return self.place_slot(now, origin, None, slot).await.map(drop);
         }
         if let Some(roster) = self.slot_roster(&slot).await?.filter(|roster| roster.has_relay(origin)) {
-            self.share_slot(&roster, origin, None, &slot);
+            // A shard whose lane is full gets no messages of other relays either.
+            let parts = self
+                .parts_for_slots(&roster)
+                .iter()
+                .filter(|to| self.lane_admits(*to, slot.body.len() as u64));
+            self.tell_all(parts.collect(), Change::Slot { origin: origin.clone(), writer: None, slot });
         }
         Ok(())
     }

@@ -360,12 +360,14 @@ impl Tx {
         let (doing, id) = ("forget former members in a shard", room.as_bytes().as_slice());
         let former = Query::new("DELETE FROM members WHERE room = ? AND to_epoch <= ?");
         self.rows(doing, former.bind(id).bind(sql(epoch.next().0))).await?;
-        let member = Query::new(
-            "SELECT 1 FROM members m CROSS JOIN devices d \
-             WHERE m.room = ? AND m.home = ? AND d.account = m.account AND d.device = m.device LIMIT 1",
-        );
-        let member = member.bind(id).bind(self.own.as_str());
-        if self.rows(doing, member).await?.is_empty() { self.delete_room_copy(room).await } else { Ok(()) }
+        // The owner decides by the roster alone whether a shard has a room, even if it does not know one of the devices.
+        let members = Query::new("SELECT DISTINCT account FROM members WHERE room = ? AND home = ?");
+        for row in self.rows(doing, members.bind(id).bind(self.own.as_str())).await? {
+            if self.layout.has(&row.fixed(0, AccountId::from_slice)?) {
+                return Ok(());
+            }
+        }
+        self.delete_room_copy(room).await
     }
 
     async fn delete_room_copy(&mut self, room: RoomId) -> Result<(), StoreError> {

@@ -5,12 +5,10 @@ use std::collections::BTreeMap;
 use posthouse_relay_rules::mailbox::MailboxKey;
 use posthouse_relay_rules::room::{FanOut, Roster};
 use posthouse_spec::Domain;
-use posthouse_spec::envelope::SlotItem;
 
 use crate::engine::error::StoreError;
 use crate::engine::items::{ItemKind, NewItem};
 use crate::engine::parts::changes::Change;
-use crate::engine::parts::changes::LocalWriter;
 use crate::engine::parts::layout::{Part, Parts};
 use crate::engine::query::Query;
 use crate::engine::tx::Tx;
@@ -132,23 +130,13 @@ impl Tx {
         Ok(())
     }
 
-    /// Hands a slot to the other shards of its room, and that of a local device also to the owner, if other relays need it.
-    pub(crate) fn share_slot(
-        &mut self,
-        roster: &Roster,
-        origin: &Domain,
-        writer: Option<LocalWriter>,
-        slot: &SlotItem,
-    ) {
+    /// Returns the other parts that need the slots of a room: its shards, and the owner if it has members at other relays.
+    pub(crate) fn parts_for_slots(&self, roster: &Roster) -> Parts {
         if self.layout.shards == 0 {
-            return;
+            return Parts::default();
         }
-        let mut parts = self.parts_of(roster);
-        if roster.entries().any(|entry| entry.home != self.own) {
-            parts = parts.with(Part::OWNER);
-        }
-        let parts =
-            parts.without(self.layout.part).iter().filter(|to| self.lane_admits(*to, slot.body.len() as u64));
-        self.tell_all(parts.collect(), Change::Slot { origin: origin.clone(), writer, slot: slot.clone() });
+        let (shards, spans_relays) =
+            (self.parts_of(roster), roster.entries().any(|entry| entry.home != self.own));
+        if spans_relays { shards.with(Part::OWNER) } else { shards }.without(self.layout.part)
     }
 }

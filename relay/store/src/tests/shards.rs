@@ -113,8 +113,11 @@ async fn a_lane_to_a_shard_that_is_down_has_a_quota() {
         assert_eq!(split.send(0, number, "waits").await, SubmitOutcome::Accepted);
     }
     assert!(matches!(split.send(0, 3, "too many").await, SubmitOutcome::Refused(Refusal::Quota, _)));
+    let receipt = || split.shard_of(0).store.put_slot(NOW, split.people[0].who, slot(1, "read"));
+    assert!(!receipt().await.unwrap(), "it is not confirmed, so that the device repeats it");
     split.drain().await;
     assert_eq!(split.send(0, 3, "later").await, SubmitOutcome::Accepted);
+    assert!(receipt().await.unwrap());
 }
 
 #[tokio::test]
@@ -172,6 +175,22 @@ async fn a_shard_forgets_a_room_that_its_last_member_has_left() {
             "{table}"
         );
     }
+}
+
+#[tokio::test]
+async fn a_shard_keeps_a_room_for_a_member_whose_device_is_unknown() {
+    let split = Split::new(2, 3, Quotas::default()).await;
+    let is_at_second = |person: &Person| split.owner().store.layout().part_of(&person.who.account) == Part(2);
+    let unknown = (1_000..).map(|seed| Person::new(seed, "a.example")).find(is_at_second).unwrap();
+    let [first, newcomer, leaving] = [0, 1, 2].map(|person| &split.people[person]);
+    split.owner().found(&[first, &unknown, leaving]).await;
+    split.owner().advance(Epoch(0), &[first, &unknown]).await;
+    split.drain().await;
+    split.owner().advance(Epoch(1), &[first, &unknown, newcomer]).await;
+    split.drain().await;
+    split.shard_of(0).store.submit(NOW, first.who, submit(Epoch(2), 1, b"welcome")).await.unwrap();
+    split.drain().await;
+    assert_eq!(split.mail(1).await, ["a.example e2 welcome"]);
 }
 
 #[tokio::test]
