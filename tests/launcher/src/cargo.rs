@@ -20,9 +20,10 @@ pub(crate) fn program(folder: &Path, name: &str) -> PathBuf {
 /// Returns the folder to which cargo writes programs in a build like that of this process.
 pub(crate) fn build_folder() -> io::Result<PathBuf> {
     let own = std::env::current_exe()?;
-    // Test programs are one folder deeper.
-    let folder = own.ancestors().skip(1).find(|folder| !folder.ends_with("deps"));
-    Ok(folder.unwrap_or(Path::new(".")).to_owned())
+    let folder = own.parent().unwrap_or(Path::new("."));
+    // Test programs are in `build/PACKAGE/HASH/out`.
+    let build = folder.ancestors().nth(3).filter(|build| folder.ends_with("out") && build.ends_with("build"));
+    Ok(build.and_then(Path::parent).unwrap_or(folder).to_owned())
 }
 
 /// Builds both programs with the features of `cargo test --workspace`.
