@@ -23,7 +23,7 @@ jobs:
     timeout-minutes: 90
     container:
       # The `rust-version` of Cargo.toml. Debian, because Ubuntu has Chromium only as a snap.
-      image: rust:1.95-bookworm
+      image: rust:1.100-bookworm
       # As root with all capabilities, tests can make networks, mount disks and start systemd. `--init` reaps what they kill.
       options: --privileged --init --shm-size=8g
     steps:
@@ -56,7 +56,7 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 180
     container:
-      image: rust:1.95-bookworm
+      image: rust:1.100-bookworm
       options: --privileged --init --shm-size=8g
     steps:
       - uses: actions/checkout@v6
@@ -84,7 +84,7 @@ jobs:
       - uses: actions/checkout@v6
         with:
           persist-credentials: false
-      - run: rustup default 1.95
+      - run: rustup default 1.100
       - uses: Swatinem/rust-cache@v2
         with:
           save-if: ${{ github.ref == 'refs/heads/main' }}

@@ -17,7 +17,7 @@ jobs:
     timeout-minutes: 180
     # The oldest system that the packages are for, because they need its C library or a newer one. No cache: what is released
     # is built from the sources alone.
-    container: rust:1.95-bookworm
+    container: rust:1.100-bookworm
     steps:
       - uses: actions/checkout@v6
         with:
@@ -58,7 +58,7 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 120
     container:
-      image: rust:1.95-bookworm
+      image: rust:1.100-bookworm
       options: --privileged --init --shm-size=8g
     steps:
       - uses: actions/checkout@v6
@@ -127,7 +127,7 @@ jobs:
           persist-credentials: false
       - name: Install the tools
         run: |
-          rustup default 1.95
+          rustup default 1.100
           brew install bash coreutils findutils gnu-sed grep
           for tools in coreutils findutils gnu-sed grep; do echo "$(brew --prefix "$tools")/libexec/gnubin"; done >>"$GITHUB_PATH"
       - run: packaging/app --out target/release-files/assets

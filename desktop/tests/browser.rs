@@ -17,7 +17,7 @@ use tokio::sync::Semaphore;
 /// Maximum time for one script.
 const PATIENCE: Duration = Duration::from_secs(900);
 /// How to install what the tests need.
-const HOW: &str = "apt-get install nodejs npm chromium; then (cd app/tests && npm ci)";
+const HOW: &str = "install Node.js 26; apt-get install chromium; then (cd app/tests && npm ci)";
 /// Maximum number of scripts that run at once. A browser uses less than one core.
 const BROWSERS: u32 = 3;
 /// The scripts that measure times. Each runs alone if `POSTHOUSE_HISTORY` asks for the figures.

@@ -22,7 +22,7 @@ use crate::namespace::{Internet, Site};
 use crate::wire::WireQuality;
 
 /// How to install what the scripts need.
-const HOW: &str = "apt-get install nodejs npm chromium openssl; then (cd app/tests && npm ci)";
+const HOW: &str = "install Node.js 26; apt-get install chromium openssl; then (cd app/tests && npm ci)";
 /// Time that a script gets to end its programs.
 const ENDING: Duration = Duration::from_secs(30);
 

@@ -6,7 +6,7 @@ use anyhow::{Context as _, Result, bail};
 use posthouse_tests::{Programs, tools};
 use tokio::process::Command;
 
-const NODE: &str = "Node.js 20.19 or newer: on Debian and Ubuntu `apt-get install nodejs npm`";
+const NODE: &str = "Node.js 26 or newer, from https://nodejs.org";
 const PYTHON: &str = "Python 3: on Debian and Ubuntu `apt-get install python3 python3-venv`";
 const VENV: &str = "`python3 -m venv target/interop-venv`, then \
     `target/interop-venv/bin/pip install -r tests/interop/requirements.txt`";

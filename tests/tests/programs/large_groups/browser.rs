@@ -10,7 +10,7 @@ use tokio::io::{AsyncBufReadExt as _, AsyncWriteExt as _, BufReader, Lines};
 use tokio::process::{Child, ChildStdin, ChildStdout, Command};
 
 /// How to install what the script needs.
-const HOW: &str = "apt-get install nodejs npm chromium; then (cd app/tests && npm ci)";
+const HOW: &str = "install Node.js 26; apt-get install chromium; then (cd app/tests && npm ci)";
 
 /// The script `large-group.mjs`. It ends its programs when its standard input is closed.
 pub(super) struct Browser {
