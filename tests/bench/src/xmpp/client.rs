@@ -191,15 +191,15 @@ impl Stream {
         loop {
             self.buffer.clear();
             let event = self.input.read_event_into_async(&mut self.buffer).await?;
-            said.push_str(&String::from_utf8_lossy(&event));
+            said.push_str(&event);
             match event {
                 Event::Start(tag) | Event::Empty(tag)
-                    if [&b"failure"[..], b"error", b"stream:error"].contains(&tag.name().as_ref()) =>
+                    if ["failure", "error", "stream:error"].contains(&tag.name().as_ref()) =>
                 {
                     bail!("the server refused: {said}")
                 }
-                Event::Empty(tag) if tag.name().as_ref() == name.as_bytes() => return Ok(()),
-                Event::End(tag) if tag.name().as_ref() == name.as_bytes() => return Ok(()),
+                Event::Empty(tag) if tag.name().as_ref() == name => return Ok(()),
+                Event::End(tag) if tag.name().as_ref() == name => return Ok(()),
                 Event::Eof => bail!("the server ended the stream: {said}"),
                 _ => {}
             }
@@ -216,14 +216,16 @@ async fn read(mut input: Reader<BufReader<OwnedReadHalf>>, found: mpsc::Sender<R
         let arrival = match input.read_event_into_async(&mut buffer).await {
             Ok(Event::Start(tag) | Event::Empty(tag)) => {
                 // A message that is returned to its sender still has its content.
-                if tag.name().as_ref() == b"message" {
+                if tag.name().as_ref() == "message" {
                     in_error = attribute(&tag, "type").as_deref() == Some("error");
                 }
-                in_body = !in_error && tag.name().as_ref() == b"body";
+                in_body = !in_error && tag.name().as_ref() == "body";
                 arrival(&tag, in_error).map(Ok)
             }
-            Ok(Event::Text(text)) if was_in_body => Some(Ok(Arrival::Text(Bytes::copy_from_slice(&text)))),
-            Ok(Event::End(tag)) if tag.name().as_ref() == b"stream:stream" => {
+            Ok(Event::Text(text)) if was_in_body => {
+                Some(Ok(Arrival::Text(Bytes::copy_from_slice(text.as_bytes()))))
+            }
+            Ok(Event::End(tag)) if tag.name().as_ref() == "stream:stream" => {
                 Some(Err(anyhow!("the server ended the stream")))
             }
             Ok(Event::Eof) => Some(Err(anyhow!("the server closed the connection"))),
@@ -241,18 +243,18 @@ async fn read(mut input: Reader<BufReader<OwnedReadHalf>>, found: mpsc::Sender<R
 fn arrival(tag: &BytesStart<'_>, in_error: bool) -> Option<Arrival> {
     let id = || attribute(tag, "id")?.parse::<u64>().ok();
     match tag.name().as_ref() {
-        b"presence" => Some(Arrival::Presence),
-        b"iq" => Some(Arrival::Answer),
+        "presence" => Some(Arrival::Presence),
+        "iq" => Some(Arrival::Answer),
         _ if in_error => None,
-        b"composing" => Some(Arrival::Composing),
-        b"received" => id().map(Arrival::Received),
-        b"displayed" => id().map(Arrival::Displayed),
+        "composing" => Some(Arrival::Composing),
+        "received" => id().map(Arrival::Received),
+        "displayed" => id().map(Arrival::Displayed),
         _ => None,
     }
 }
 
 fn attribute(tag: &BytesStart<'_>, name: &str) -> Option<String> {
-    String::from_utf8(tag.try_get_attribute(name).ok()??.value.into_owned()).ok()
+    Some(tag.try_get_attribute(name).ok()??.value.into_owned())
 }
 
 impl Transport for XmppPair {

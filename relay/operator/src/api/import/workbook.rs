@@ -51,7 +51,7 @@ enum Node<'a> {
     /// A part of the value of a cell or of a shared text.
     Text(&'a str),
     /// The end of the element with this local name.
-    Close(&'a [u8]),
+    Close(&'a str),
 }
 
 impl<'a> Workbook<'a> {
@@ -73,7 +73,7 @@ impl<'a> Workbook<'a> {
         })?;
         walk(&index, |node| {
             if let Node::Open(tag) = node
-                && tag.local_name().as_ref() == b"sheet"
+                && tag.local_name().as_ref() == "sheet"
                 && attribute(tag, "state").is_none_or(|state| state == "visible")
                 && book.tabs.len() < MAX_SHEETS
             {
@@ -96,18 +96,18 @@ impl<'a> Workbook<'a> {
         let (mut column, mut kind, mut value) = (0_usize, String::new(), String::new());
         walk(&self.required(&tab.path)?, |node| {
             match node {
-                Node::Open(tag) if tag.local_name().as_ref() == b"row" => {
+                Node::Open(tag) if tag.local_name().as_ref() == "row" => {
                     let stated = attribute(tag, "r").and_then(|number| number.parse().ok());
                     (number, column) = (stated.unwrap_or(number.saturating_add(1)), 0);
                     is_hidden = attribute(tag, "hidden").is_some_and(|flag| flag == "1" || flag == "true");
                 }
-                Node::Open(tag) if tag.local_name().as_ref() == b"c" => {
+                Node::Open(tag) if tag.local_name().as_ref() == "c" => {
                     column = attribute(tag, "r").map_or(column.saturating_add(1), |cell| column_of(&cell));
                     kind = attribute(tag, "t").unwrap_or_default();
                     value.clear();
                 }
                 Node::Text(text) => value.push_str(text),
-                Node::Close(b"c") if !value.is_empty() => {
+                Node::Close("c") if !value.is_empty() => {
                     let text = self.shown(&kind, &value).ok_or(SheetError::Damaged)?;
                     let gap = column.checked_sub(cells.len() + 1).ok_or(SheetError::Damaged)?;
                     let cost = gap.saturating_add(text.len() + 1);
@@ -116,7 +116,7 @@ impl<'a> Workbook<'a> {
                     // Excel's way to write a carriage return.
                     cells.push_field(&text.replace("_x000D_", ""));
                 }
-                Node::Close(b"row") => {
+                Node::Close("row") => {
                     let cells = std::mem::take(&mut cells);
                     if !cells.as_slice().trim().is_empty() {
                         lines.push(Line { number, cells, is_hidden });
@@ -176,7 +176,7 @@ fn shared_texts(xml: &[u8]) -> Result<StringRecord, SheetError> {
     walk(xml, |node| {
         match node {
             Node::Text(part) => text.push_str(part),
-            Node::Close(b"si") => texts.push_field(&std::mem::take(&mut text)),
+            Node::Close("si") => texts.push_field(&std::mem::take(&mut text)),
             _ => {}
         }
         let size = texts.as_byte_record().as_slice().len() + texts.len() + text.len();
@@ -196,10 +196,8 @@ fn column_of(cell: &str) -> usize {
 /// Returns the attribute with a local name.
 fn attribute(tag: &BytesStart<'_>, name: &str) -> Option<String> {
     let mut all = tag.attributes();
-    let found = all
-        .with_checks(false)
-        .map_while(Result::ok)
-        .find(|one| one.key.local_name().as_ref() == name.as_bytes())?;
+    let found =
+        all.with_checks(false).map_while(Result::ok).find(|one| one.key.local_name().as_ref() == name)?;
     Some(found.normalized_value(XmlVersion::Implicit1_0).ok()?.into_owned())
 }
 
@@ -212,23 +210,22 @@ fn walk(xml: &[u8], mut visit: impl FnMut(Node<'_>) -> Result<(), SheetError>) -
         match reader.read_event().map_err(damaged)? {
             Event::Start(tag) if depth < MAX_DEPTH => {
                 depth += 1;
-                is_pronunciation |= tag.local_name().as_ref() == b"rPh";
-                is_value = matches!(tag.local_name().as_ref(), b"t" | b"v") && !is_pronunciation;
+                is_pronunciation |= tag.local_name().as_ref() == "rPh";
+                is_value = matches!(tag.local_name().as_ref(), "t" | "v") && !is_pronunciation;
                 visit(Node::Open(&tag))?;
             }
             Event::End(tag) => {
                 (depth, is_value) = (depth.saturating_sub(1), false);
-                is_pronunciation &= tag.local_name().as_ref() != b"rPh";
+                is_pronunciation &= tag.local_name().as_ref() != "rPh";
                 visit(Node::Close(tag.local_name().as_ref()))?;
             }
-            Event::Text(text) if is_value => visit(Node::Text(&text.decode().map_err(damaged)?))?,
-            Event::CData(text) if is_value => visit(Node::Text(&text.decode().map_err(damaged)?))?,
+            Event::Text(text) if is_value => visit(Node::Text(&text))?,
+            Event::CData(text) if is_value => visit(Node::Text(&text))?,
             Event::GeneralRef(reference) if is_value => {
                 let mut buffer = [0; 4];
                 let text: &str = match reference.resolve_char_ref().map_err(damaged)? {
                     Some(letter) => letter.encode_utf8(&mut buffer),
-                    None => resolve_predefined_entity(&reference.decode().map_err(damaged)?)
-                        .ok_or(SheetError::Damaged)?,
+                    None => resolve_predefined_entity(&reference).ok_or(SheetError::Damaged)?,
                 };
                 visit(Node::Text(text))?;
             }
