@@ -74,7 +74,7 @@ fn forms(text: &str) -> Vec<Vec<u8>> {
 fn base64_core(text: &str, offset: usize) -> Vec<u8> {
     const ALPHABET: &[u8; 64] = b"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
     let whole: Vec<u8> = text.bytes().skip((3 - offset) % 3).collect();
-    let groups = whole.chunks_exact(3).flat_map(|group| {
+    let groups = whole.as_chunks::<3>().0.iter().flat_map(|group| {
         let bits = u32::from(group[0]) << 16 | u32::from(group[1]) << 8 | u32::from(group[2]);
         [18, 12, 6, 0].map(|shift| ALPHABET[(bits >> shift & 63) as usize])
     });

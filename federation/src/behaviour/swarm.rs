@@ -1,4 +1,5 @@
 //! The libp2p swarm: QUIC, and TCP with Noise and Yamux, with limits for unknown peers.
+#![expect(unreachable_code, reason = "the derived `NetworkBehaviour` passes on events that cannot occur")]
 
 use std::collections::BTreeSet;
 use std::time::Duration;

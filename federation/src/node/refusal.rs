@@ -30,19 +30,19 @@ const LINGER_BYTES: u64 = 64 * 1024;
 pub(crate) struct StreamViolation {
     pub(crate) violation: Violation,
     /// The stream for the refusal, if it is still usable.
-    pub(crate) stream: Option<Stream>,
+    pub(crate) stream: Option<Box<Stream>>,
 }
 
 impl StreamViolation {
     /// Creates a violation from the two halves of the stream.
     pub(crate) fn new(violation: Violation, reading: ReadHalf<Stream>, writing: WriteHalf<Stream>) -> Self {
-        Self { violation, stream: reading.reunite(writing).ok() }
+        Self { violation, stream: reading.reunite(writing).ok().map(Box::new) }
     }
 
     /// Sends the refusal for this protocol version and closes the stream.
     pub(crate) async fn refuse(self, protocol: Protocol, version: u16) {
         if let Some(stream) = self.stream {
-            refuse(stream, protocol, &self.violation, version).await;
+            refuse(*stream, protocol, &self.violation, version).await;
         }
     }
 }

@@ -1,4 +1,5 @@
 //! Relays behind NAT: reached through another relay, and directly if a hole can be punched.
+#![expect(unreachable_code, reason = "the derived `NetworkBehaviour` passes on events that cannot occur")]
 
 use std::time::Duration;
 

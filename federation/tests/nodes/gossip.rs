@@ -1,4 +1,5 @@
 //! Gossip about other relays: valid messages are forwarded, and no others.
+#![expect(unreachable_code, reason = "the derived `NetworkBehaviour` passes on events that cannot occur")]
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};

@@ -153,7 +153,7 @@ fn of_type(error: &figment::Error, sources: &Figment) -> Problem {
     let key = error.path.join(".");
     // The path of an element of a list ends with its index, which has no source of its own.
     let source =
-        (1..=error.path.len()).rev().find_map(|end| sources.find_metadata(&error.path[..end].join(".")));
+        (1..=error.path.len()).rev().find_map(|end| sources.find_metadata(error.path[..end].join(".")));
     let place = source.map(|source| source.name.to_string()).unwrap_or_default();
     // The kind of the error contains the value.
     let what =

@@ -131,7 +131,9 @@ impl<'f> PemPair<'f> {
         let pair =
             CertifiedKey::from_der(chain.clone(), key.clone_key(), &provider).map_err(|_| mismatch())?;
         pair.keys_match().map_err(|_| mismatch())?;
-        let mut config = rustls::ServerConfig::builder()
+        let mut config = rustls::ServerConfig::builder_with_provider(Arc::new(provider))
+            .with_safe_default_protocol_versions()
+            .expect("the default provider supports the default versions")
             .with_no_client_auth()
             .with_single_cert(chain, key)
             .map_err(|_| mismatch())?;

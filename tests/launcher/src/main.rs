@@ -1,5 +1,4 @@
 //! `cargo demo`: builds the demo and both programs, and runs the demo.
-#![expect(clippy::print_stderr, reason = "it talks to a person at a terminal")]
 
 use std::io;
 use std::process::{Command, ExitCode};

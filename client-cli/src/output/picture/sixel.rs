@@ -20,20 +20,20 @@ pub(super) fn sixel(picture: &RgbaImage) -> String {
     let side = |side| u16::try_from(side).expect("a place has at most 500 cells of 128 pixels");
     let (width, height) = (side(picture.width()), side(picture.height()));
     let mut pixels = picture.as_raw().clone();
-    for pixel in pixels.chunks_exact_mut(4).filter(|pixel| pixel[3] < OPAQUE) {
+    for pixel in pixels.as_chunks_mut::<4>().0.iter_mut().filter(|pixel| pixel[3] < OPAQUE) {
         pixel.fill(0);
     }
     let frame = Frame::from_rgba_speed(width, height, &mut pixels, SPEED);
 
     let mut text = format!("\x1bP0;1q\"1;1;{width};{height}");
-    for (number, colour) in frame.palette.iter().flat_map(|palette| palette.chunks_exact(3)).enumerate() {
+    for (number, colour) in frame.palette.iter().flat_map(|palette| palette.as_chunks::<3>().0).enumerate() {
         let percent = |value: u8| (u32::from(value) * 100 + 127) / 255;
-        let [red, green, blue] = [colour[0], colour[1], colour[2]].map(percent);
+        let [red, green, blue] = colour.map(percent);
         // Writing to a string cannot fail.
         let _ = write!(text, "#{number};2;{red};{green};{blue}");
     }
     let width = usize::from(width);
-    let is_shown: Vec<bool> = pixels.chunks_exact(4).map(|pixel| pixel[3] > 0).collect();
+    let is_shown: Vec<bool> = pixels.as_chunks::<4>().0.iter().map(|pixel| pixel[3] > 0).collect();
     for (colours, is_shown) in frame.buffer.chunks(width * BAND).zip(is_shown.chunks(width * BAND)) {
         let mut drawn: BTreeMap<u8, Vec<u8>> = BTreeMap::new();
         for (index, colour) in colours.iter().enumerate().filter(|(index, _)| is_shown[*index]) {

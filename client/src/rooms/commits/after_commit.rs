@@ -165,7 +165,7 @@ pub(crate) fn handle(
         // Changes that this device missed, that a foreign device made, or that are only repeated are not the committer's.
         let is_repeated = known.accounts == after.accounts
             && rights::commits::is_for_others(tx, room, &by, (&before.context, &after.context))?;
-        let by = Some(by).filter(|_| !is_back && !is_forged && !is_repeated);
+        let by = (!is_back && !is_forged && !is_repeated).then_some(by);
         let mut shown = RoomSnapshot { accounts: old_news.show(tx, room, &known.accounts)?, ..known.clone() };
         // The role of a member can change before they arrive.
         let (mut now, awaited) = (after.clone(), awaited_members::all(tx.vault.db()?, &room.chat)?);
@@ -259,7 +259,7 @@ fn follow_members(
     // A device that rejoins may have missed any number of commits.
     let is_rejoin =
         matches!(&change.committer, Committer::External(by) if by.device == tx.owner.device.device_id());
-    record_after(tx, &room.room, Some(change).filter(|_| !is_rejoin))?;
+    record_after(tx, &room.room, (!is_rejoin).then_some(change))?;
     for added in &change.adds {
         movers::remove(tx.vault.db()?, &room.room, &added.account)?;
     }

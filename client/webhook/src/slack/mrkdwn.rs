@@ -189,7 +189,7 @@ fn tag(text: &str) -> Option<(&str, &str, &str)> {
     let rest = text.strip_prefix('<')?;
     let (inner, after) = rest.split_at(rest.find(['<', '>'])?);
     let (target, label) = inner.split_once('|').unwrap_or((inner, ""));
-    Some((target, label, after.strip_prefix('>')?)).filter(|_| !target.contains('\n'))
+    (!target.contains('\n')).then_some((target, label, after.strip_prefix('>')?))
 }
 
 /// Returns the content of code, which has neither mentions nor emoji. A link in it becomes its address.

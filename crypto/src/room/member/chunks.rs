@@ -86,8 +86,7 @@ fn read_head(bytes: Vec<u8>) -> Head {
     match bytes.split_first() {
         Some((&INLINE, value)) => Head::Inline(Zeroizing::new(value.to_vec())),
         Some((&LIST, list)) if list.len() % 4 == 0 && !list.is_empty() => {
-            let mut numbers =
-                list.chunks_exact(4).map(|bytes| bytes.iter().fold(0, |id, byte| id << 8 | u32::from(*byte)));
+            let mut numbers = list.as_chunks().0.iter().copied().map(u32::from_be_bytes);
             Head::List { next: numbers.next().unwrap_or_default(), ids: numbers.collect() }
         }
         _ => Head::Damaged,

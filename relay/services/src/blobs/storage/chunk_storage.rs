@@ -176,7 +176,6 @@ impl ChunkStorage {
     }
 
     /// Lists all chunks, in no order that means anything. Files that are no chunks are left out.
-    #[must_use]
     pub fn list(&self) -> BoxStream<'static, Result<ChunkFile, StorageError>> {
         let chunks = match &self.backend {
             Backend::Folder(folder) => folder.list(),
