@@ -4,6 +4,7 @@ use std::io;
 use std::net::SocketAddr;
 
 use axum_server::accept::Accept;
+use axum_server::tls::TlsService;
 use axum_server::tls_rustls::RustlsAcceptor;
 use futures::future::BoxFuture;
 use posthouse_relay_config::identity::manifest;
@@ -74,7 +75,7 @@ pub(super) struct SharedTls {
 
 impl<S: Send + 'static> Accept<TcpStream, S> for SharedTls {
     type Stream = BufReader<TlsStream<LimitedStream>>;
-    type Service = TrackedService<S>;
+    type Service = TlsService<TrackedService<S>>;
     type Future = BoxFuture<'static, io::Result<(Self::Stream, Self::Service)>>;
 
     fn accept(&self, stream: TcpStream, service: S) -> Self::Future {

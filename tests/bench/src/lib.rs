@@ -59,7 +59,6 @@ enum RunResult {
 }
 
 /// Runs the program.
-#[must_use]
 pub fn main() -> ExitCode {
     match run(&Args::parse()) {
         Ok(RunResult::Passed) => ExitCode::SUCCESS,

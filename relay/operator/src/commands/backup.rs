@@ -17,7 +17,7 @@ use tokio::signal::unix::{SignalKind, signal};
 use super::keys::AFTER_SKIP;
 use super::options::{OutputOptions, take_domain};
 use super::peers::when::utc;
-use super::terminal::{now, report_error};
+use super::terminal::{now, print_error};
 use crate::backup;
 use crate::backup::{BackupDescription, Created, DailyFolder, Losses, Restored};
 use crate::control::ControlClient;
@@ -101,7 +101,7 @@ pub(super) async fn run(command: BackupCommand) -> anyhow::Result<ExitCode> {
             let is_complete = found.losses.is_empty();
             let state =
                 if is_complete { "the backup is complete" } else { "keys and accounts can be restored" };
-            common.print(&found, |found| format!("{state}: {}", text(&found.description)))?;
+            common.show(&found, |found| format!("{state}: {}", text(&found.description)))?;
             anyhow::ensure!(is_complete, "a restore would leave out these files:{}", list(&found.losses));
             Ok(ExitCode::SUCCESS)
         }
@@ -143,7 +143,7 @@ async fn repeat(args: &DailyArgs) {
                 CHECK_INTERVAL
             }
             Err(error) => {
-                report_error(&error.context(format!("daily backup (next attempt in {} s)", retry.as_secs())));
+                print_error(&error.context(format!("daily backup (next attempt in {} s)", retry.as_secs())));
                 let longer = MAX_RETRY.min(2 * retry);
                 std::mem::replace(&mut retry, longer)
             }
@@ -167,7 +167,7 @@ async fn back_up_if_due(args: &DailyArgs) -> anyhow::Result<()> {
     }
     let made = folder.create(!args.without_files).await?;
     if let Err(error) = report(&made, &args.common) {
-        report_error(&error);
+        print_error(&error);
     }
     prune(folder, args.keep).await
 }
@@ -178,7 +178,7 @@ async fn prune(folder: Arc<DailyFolder>, keep: NonZeroUsize) -> anyhow::Result<(
 
 /// Prints what was made. What it lacks is an error.
 fn report(made: &Created, common: &OutputOptions) -> anyhow::Result<()> {
-    common.print(made, |made| format!("made {}: {}", made.folder.display(), text(&made.description)))?;
+    common.show(made, |made| format!("made {}: {}", made.folder.display(), text(&made.description)))?;
     anyhow::ensure!(
         made.losses.is_empty(),
         "the backup contains keys and accounts, but is incomplete:{}",

@@ -42,7 +42,7 @@ pub(super) async fn run(command: ConfigCommand) -> anyhow::Result<ExitCode> {
             let loaded = common.loaded().context("nothing was changed")?;
             let relay = ControlClient::on(&loaded.config.data).await?;
             let changes: ConfigChanges = relay.call(Method::POST, "/config/reload", &()).await?;
-            common.print(&changes, format_text)?;
+            common.show(&changes, format_text)?;
             Ok(if changes.problems.is_empty() { ExitCode::SUCCESS } else { ExitCode::FAILURE })
         }
     }

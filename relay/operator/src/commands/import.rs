@@ -68,7 +68,7 @@ pub(super) async fn run(args: ImportArgs) -> anyhow::Result<ExitCode> {
     };
     let report: ImportReport = access::call(&args.common, Method::POST, "/imports", &request).await?;
     let saved = target.map_or(Ok(()), |path| save_links(path, &report.links_csv));
-    args.common.print(&report, |report| text(report, target.filter(|_| saved.is_ok())))?;
+    args.common.show(&report, |report| text(report, target.filter(|_| saved.is_ok())))?;
     saved.context("the links are printed above, because their file cannot be written")?;
     let mails = args.mail && report.applied;
     let code = if mails { mail::send_imported(&args.common, &report).await? } else { ExitCode::SUCCESS };

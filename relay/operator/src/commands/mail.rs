@@ -98,7 +98,7 @@ pub(super) async fn send_imported(common: &OutputOptions, import: &ImportReport)
 /// Mails each person their `link`, or a new one. The exit code is a failure unless all mails were sent.
 pub(super) async fn send(common: &OutputOptions, people: Vec<PersonSummary>) -> anyhow::Result<ExitCode> {
     let report = with_relay(common, async |relay| send_each(relay, people, !common.json).await).await?;
-    common.print(&report, summary)?;
+    common.show(&report, summary)?;
     Ok(if report.failed.is_empty() { ExitCode::SUCCESS } else { ExitCode::FAILURE })
 }
 

@@ -71,12 +71,21 @@ impl OutputOptions {
     }
 
     /// Prints an answer as JSON or text.
+    pub(super) fn show<T: Serialize + ?Sized>(
+        &self,
+        answer: &T,
+        format_text: impl FnOnce(&T) -> String,
+    ) -> anyhow::Result<()> {
+        Ok(print_line(&self.text(answer, format_text)?)?)
+    }
+
+    /// Shows the answer with which a command ends successfully.
     pub(super) fn print<T: Serialize + ?Sized>(
         &self,
         answer: &T,
         format_text: impl FnOnce(&T) -> String,
     ) -> anyhow::Result<ExitCode> {
-        print_line(&self.text(answer, format_text)?)?;
+        self.show(answer, format_text)?;
         Ok(ExitCode::SUCCESS)
     }
 }

@@ -113,7 +113,7 @@ pub(super) async fn run(command: PeopleCommand) -> anyhow::Result<ExitCode> {
             let path = format!("/people?search={}", access::encoded(&search.unwrap_or_default()));
             let found: Vec<PersonSummary> = access::get(&common, &path).await?;
             let empty = "no one was found; add people with `posthouse-relay people add` or `people import`";
-            common.print(&found, |found| listing::people(found, empty))?;
+            common.show(&found, |found| listing::people(found, empty))?;
             listing::note_directory(&common).await
         }
         PeopleCommand::Add { details, teams, bot, mail, who: Who { name, common } } => {
@@ -127,7 +127,7 @@ pub(super) async fn run(command: PeopleCommand) -> anyhow::Result<ExitCode> {
                 ..details.into()
             };
             let person: PersonSummary = access::call(&common, Method::POST, "/people", &new).await?;
-            common.print(&person, listing::invitation)?;
+            common.show(&person, listing::invitation)?;
             let code = if mail { mail::send(&common, vec![person]).await? } else { ExitCode::SUCCESS };
             listing::note_directory(&common).await.and(Ok(code))
         }

@@ -64,7 +64,7 @@ pub(super) async fn run(command: TeamsCommand) -> anyhow::Result<ExitCode> {
     match command {
         TeamsCommand::List { common } => {
             let all: Vec<TeamSummary> = access::get(&common, "/teams").await?;
-            common.print(&all, |all| table(all))?;
+            common.show(&all, |all| table(all))?;
             listing::note_directory(&common).await
         }
         TeamsCommand::Show(which) => {
@@ -124,7 +124,7 @@ async fn send(
     change: TeamChange,
 ) -> anyhow::Result<ExitCode> {
     let team: TeamSummary = access::call(common, method, path, &change).await?;
-    common.print(&team, |team| table(std::slice::from_ref(team)))?;
+    common.show(&team, |team| table(std::slice::from_ref(team)))?;
     listing::note_directory(common).await
 }
 

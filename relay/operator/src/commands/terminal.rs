@@ -8,10 +8,14 @@ use posthouse_spec::Millis;
 
 /// Prints an error to standard error and returns the exit code.
 pub fn report_error(error: &anyhow::Error) -> ExitCode {
+    print_error(error);
+    ExitCode::FAILURE
+}
+
+pub(super) fn print_error(error: &anyhow::Error) {
     // If standard error is closed, the error cannot be reported.
     let told = writeln!(std::io::stderr(), "posthouse-relay: {}", printable::lines(&with_causes(error)));
     drop(told);
-    ExitCode::FAILURE
 }
 
 fn with_causes(error: &anyhow::Error) -> String {

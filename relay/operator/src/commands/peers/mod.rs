@@ -138,6 +138,6 @@ async fn doctor(about: &PeerOptions) -> anyhow::Result<ExitCode> {
         Err(ControlError::NotRunning(_)) => crate::doctor::outside(&settings, &about.other, now()).await,
         Err(error) => return Err(error.into()),
     };
-    about.common.print(&report, crate::doctor::Report::to_string)?;
+    about.common.show(&report, crate::doctor::Report::to_string)?;
     Ok(if report.healthy { ExitCode::SUCCESS } else { ExitCode::FAILURE })
 }
