@@ -19,7 +19,6 @@ use crate::server::logging;
 const EVENT_INTERVAL: u32 = 1024;
 
 /// Runs the program with the arguments of the process.
-#[must_use]
 pub fn main() -> ExitCode {
     let arguments = Arguments::parse();
     // If many devices receive something at the same moment, everything is sent before the first

@@ -8,7 +8,6 @@ fn main() -> ExitCode {
 }
 
 #[cfg(not(target_os = "linux"))]
-#[expect(clippy::print_stderr, reason = "there is no log")]
 fn main() -> ExitCode {
     eprintln!("posthouse-bench: relays run only on Linux");
     ExitCode::FAILURE

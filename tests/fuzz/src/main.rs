@@ -5,7 +5,6 @@
 //! import. That also spares a build of the whole client with counters.
 #![no_main]
 #![expect(dead_code, reason = "the targets use only the parsing half of the files that they include")]
-#![expect(clippy::unwrap_used, clippy::panic, reason = "a finding is a panic")]
 
 // The backup's files take `sha256` from there.
 extern crate self as posthouse_crypto;

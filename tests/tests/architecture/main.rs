@@ -1,7 +1,6 @@
 //! Checks the rules of ARCHITECTURE.md, "Layers", against the manifests and sources. Further tests
 //! prove that each rule finds violations.
 #![cfg(target_os = "linux")]
-#![expect(clippy::unwrap_used, clippy::panic, reason = "tests fail by panicking")]
 
 mod closed_types;
 mod links;

@@ -117,7 +117,6 @@ async fn accepted_messages_survive_kills_at_random_points() -> Result<()> {
 }
 
 /// Lets two friends write to each other while processes are killed. Only Bob listens.
-#[expect(clippy::print_stdout, reason = "the seed repeats a run")]
 pub(super) async fn survive_kills(network: &Network, alice: &CliUser, bob: &CliUser) -> Result<()> {
     let kills = from_environment("POSTHOUSE_KILLS").unwrap_or(KILLS);
     let seed = from_environment("POSTHOUSE_SEED").unwrap_or_else(rand::random);

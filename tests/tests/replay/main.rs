@@ -2,8 +2,6 @@
 //!
 //! `bed` is the test bed, `lives` has random events, and the other modules are stories: fixed sequences of events.
 #![cfg(target_os = "linux")]
-#![expect(clippy::print_stdout, reason = "the trace is the output of a run")]
-#![expect(clippy::panic, reason = "the test bed fails the test that uses it")]
 
 mod absences;
 mod bed;

@@ -5,7 +5,6 @@
 //! leave claim are those of this protocol. Everything else is left to mls-rs. After each commit all
 //! members must see the same tree, and the GroupInfo of either side must match the observer's
 //! state.
-#![expect(clippy::unwrap_used, clippy::panic, reason = "tests fail by panicking")]
 
 mod commits;
 mod differences;

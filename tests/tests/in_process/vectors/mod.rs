@@ -1,7 +1,6 @@
 //! Test vectors with real keys: `spec/vectors/signed.json`. All keys come from fixed seeds, so that
 //! other implementations can reproduce the vectors. The test compares the file, and writes it only
 //! if `POSTHOUSE_BLESS=1` is set.
-#![expect(clippy::unwrap_used, clippy::panic, reason = "tests fail by panicking")]
 
 mod blobs;
 mod chains;

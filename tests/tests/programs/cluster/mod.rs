@@ -1,5 +1,4 @@
 //! One domain on three nodes, with real PostgreSQL servers.
-#![expect(clippy::print_stdout, reason = "the tests print their seeds and figures")]
 
 mod failures;
 mod fixture;

@@ -252,7 +252,6 @@ impl World {
     }
 }
 
-#[expect(clippy::print_stdout, reason = "the figures show where the kills fell")]
 fn report(kills: &BTreeMap<&str, Kills>, accepted: u64, kept: usize) {
     for (work, Kills { all, interrupting }) in kills {
         println!("{work}: {all} kills, {interrupting} of them before its end");

@@ -144,7 +144,7 @@ async fn serve(
 
 /// Returns an error instead of a response, which closes the connection.
 fn no_answer() -> BoxFuture<'static, Result<HttpResponse, HttpError>> {
-    future::err(HttpError::new("the connection is cut".into())).boxed()
+    future::err(HttpError::from_std_error("the connection is cut".into())).boxed()
 }
 
 fn old_version() -> BoxFuture<'static, Result<HttpResponse, HttpError>> {

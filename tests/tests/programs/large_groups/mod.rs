@@ -1,7 +1,6 @@
 //! Groups at their full size. A few members run the real programs, and the others are generated.
 //!
 //! `POSTHOUSE_PEOPLE` lowers the number of generated people, so that the tests can be tried with debug builds.
-#![expect(clippy::print_stdout, reason = "the tests tell how long each step takes")]
 
 mod announcement;
 mod browser;

@@ -1,5 +1,4 @@
 //! Calls between two desktop apps in Chromium, each in a network of its own. `app/tests/call-networks.mjs` has the steps and the checks.
-#![expect(clippy::print_stdout, reason = "the scripts tell what they measure")]
 
 use std::time::Duration;
 

@@ -160,7 +160,6 @@ fn a_large_file_goes_on_after_every_restart() -> Result<()> {
     tokio::runtime::Runtime::new()?.block_on(transfer_with_restarts())
 }
 
-#[expect(clippy::print_stdout, reason = "the figures are part of the output of the test")]
 async fn transfer_with_restarts() -> Result<()> {
     let Some(mut internet) = Internet::open()? else { return Ok(()) };
     let mib = size_mib()?;
