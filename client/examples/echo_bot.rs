@@ -1,9 +1,9 @@
 //! A bot that accepts every message request and echoes every text message.
 //!
 //! `cargo run -p posthouse-client --example echo_bot -- ALIAS KEY_FILE [RELAY_URL]`
-#![expect(clippy::print_stdout, reason = "the bot talks to its operator")]
 
 use std::error::Error;
+use std::io::{self, Write as _};
 
 use posthouse_client::{Client, ClientError, Event, MessageKind, Profile, Unlock, Until, VaultError};
 use posthouse_spec::Alias;
@@ -40,7 +40,7 @@ pub(crate) async fn start(
     match Client::open(profile, unlock.clone()).await {
         Err(ClientError::Vault(VaultError::Missing(_)) | ClientError::NotRegistered(_)) => {
             let registered = Client::register(profile, unlock, alias, relay_url, None).await?;
-            println!("Recovery phrase of {alias}: {}", *registered.recovery_code);
+            tell_operator(format_args!("Recovery phrase of {alias}: {}", *registered.recovery_code));
             registered.client.recovery_code_shown().await?;
             Ok(registered.client)
         }
@@ -72,9 +72,13 @@ async fn answer(client: &Client) -> Result<(), ClientError> {
             && let Err(error) = client.reply(message.local, &text).await
         {
             // For example, only admins may write in the room.
-            println!("Cannot answer message {}: {error}", message.local);
+            tell_operator(format_args!("Cannot answer message {}: {error}", message.local));
         }
         client.mark_read(&[message.local]).await?;
     }
     Ok(())
+}
+
+fn tell_operator(line: std::fmt::Arguments<'_>) {
+    writeln!(io::stdout(), "{line}").expect("standard output is open");
 }

@@ -9,12 +9,6 @@
 //! `POSTHOUSE_SIM_SEED=17` replays one seed and prints every event. `POSTHOUSE_SIM_SEEDS=10000`
 //! sets the number of seeds. Each run also tries some seeds from a random start, which
 //! `POSTHOUSE_SIM_FROM` repeats.
-#![expect(
-    clippy::expect_used,
-    clippy::panic,
-    clippy::print_stdout,
-    reason = "tests fail by panicking, and replays print their events"
-)]
 
 mod decisions;
 mod devices;
