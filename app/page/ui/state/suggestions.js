@@ -7,8 +7,8 @@ import {isInCode} from './markup.js';
 
 /** Maximum number of emoji that are suggested. Their list scrolls. */
 const MAX_EMOJI = 30;
-/** The end of a text after which a word can begin. */
-const BOUNDARY = /(?:^|[\s(\p{Extended_Pictographic}\p{Emoji_Modifier}]|\u{fe0f})$/u;
+/** A character after which a word can begin. It is tested alone, because V8 14.6 does not match an emoji with this class before `$`. */
+const BOUNDARY = /[\s(\p{Extended_Pictographic}\p{Emoji_Modifier}]|\u{fe0f}/u;
 /** An emoji needs two letters, so that `:D` is left alone. */
 const TRIGGER = /(?::[\p{L}\p{N}_+-]{2,40}|@[\p{L}\p{N}_.@-]{0,60})$/u;
 /** Smileys that would pass for the beginning of a name: `:-D`, `:DDD`, `:xD`, `:o_o`. `:-1` is a name. */
@@ -35,7 +35,8 @@ function triggerOf(text) {
   const tail = text.slice(-TRIGGER_RANGE);
   const match = TRIGGER.exec(tail);
   if (!match || SMILEY.test(match[0])) return '';
-  return BOUNDARY.test(tail.slice(0, match.index)) && !isInCode(text) ? match[0] : '';
+  const before = [...tail.slice(0, match.index)].at(-1) ?? ' ';
+  return BOUNDARY.test(before) && !isInCode(text) ? match[0] : '';
 }
 
 /**
