@@ -181,6 +181,8 @@ async fn a_store_that_is_joined_and_split_again_has_the_rows_that_its_shards_had
         } => {}
     }
     split.drain().await;
+    // Reading a lane changes its row.
+    let lane = split.owner().lane(LaneClass::Messages).await;
     let (before, mut mail) = (contents(&mut split).await, Vec::new());
     for table in ["welcomes", "wakes", "blocks", "suspensions", "outbox", "slot_outbox", "submit_windows"] {
         assert!(
@@ -191,7 +193,6 @@ async fn a_store_that_is_joined_and_split_again_has_the_rows_that_its_shards_had
     for person in 0..4 {
         mail.push(split.shard_of(person).mailbox(&split.people[person]).await);
     }
-    let lane = split.owner().lane(LaneClass::Messages).await;
 
     for shards in [0, 2, 0, 3] {
         assert!(!Box::pin(split.reshape(shards)).await);
@@ -232,6 +233,7 @@ async fn what_is_on_its_way_between_parts_arrives_once_and_before_the_end_of_its
     assert_eq!(whole.count("items a, items b WHERE a.id < b.id AND a.received > b.received").await, 0);
 
     assert!(!Box::pin(split.reshape(3)).await);
+    assert_eq!(split.mail(0).await, ["decided 1", "a.example e1 second", "a.example ends 1"]);
     let ready = HelloOutcome::Ready { accepted: Number(1), acked: MailboxSeq(1), head: MailboxSeq(4) };
     assert_eq!(split.greet(0, 1, 1, 1).await, ready);
     assert!(matches!(split.greet(0, 1, 0, 0).await, HelloOutcome::RolledBack(_)));

@@ -42,7 +42,7 @@ ON CONFLICT (room, origin, kind, tag) DO UPDATE SET
     differs = differs OR version <> excluded.version,
     version = max(version, excluded.version),
     epoch = iif(excluded.version > version, excluded.epoch, epoch),
-    written = iif(excluded.version > version, excluded.written, written),
+    written = max(written, excluded.written),
     body = iif(excluded.version > version, excluded.body, body);
 INSERT OR IGNORE INTO all_slot_outbox SELECT a.key, o.peer FROM {part}.slot_outbox o CROSS JOIN {part}.slots s CROSS JOIN all_slots a
 WHERE s.id = o.slot AND a.room = s.room AND a.origin = s.origin AND a.kind = s.kind AND a.tag = s.tag;
