@@ -99,7 +99,8 @@ mod tests {
     fn every_command_has_a_page_of_its_own() {
         let folder = tempfile::tempdir().unwrap();
         let dir = folder.path().join("man1");
-        write_man_pages(&ManArgs { dir: Some(dir.clone()) }, program()).unwrap();
+        let status = write_man_pages(&ManArgs { dir: Some(dir.clone()) }, program()).unwrap();
+        assert_eq!(status, ExitCode::SUCCESS);
         let text = |name: &str| std::fs::read_to_string(dir.join(name)).unwrap();
         assert!(text("posthouse-relay.1").contains("posthouse\\-relay\\-keys(1)"));
         assert!(text("posthouse-relay-keys-list.1").contains(SOURCE));

@@ -232,9 +232,12 @@ async fn what_is_on_its_way_between_parts_arrives_once_and_before_the_end_of_its
     assert_eq!(whole.count("parcels").await + whole.count("open_ends").await, 0);
     assert_eq!(whole.count("items a, items b WHERE a.id < b.id AND a.received > b.received").await, 0);
 
+    let mailbox = whole.mailbox(&split.people[0]).await;
+    let head = MailboxSeq(mailbox.last().unwrap().0);
+
     assert!(!Box::pin(split.reshape(3)).await);
-    assert_eq!(split.mail(0).await, ["decided 1", "a.example e1 second", "a.example ends 1"]);
-    let ready = HelloOutcome::Ready { accepted: Number(1), acked: MailboxSeq(1), head: MailboxSeq(4) };
+    assert_eq!(split.shard_of(0).mailbox(&split.people[0]).await, mailbox);
+    let ready = HelloOutcome::Ready { accepted: Number(1), acked: MailboxSeq(1), head };
     assert_eq!(split.greet(0, 1, 1, 1).await, ready);
     assert!(matches!(split.greet(0, 1, 0, 0).await, HelloOutcome::RolledBack(_)));
     let next = split.shard_of(0).store.submit(NOW, split.people[0].who, submit(JOINED.next(), 2, b"third"));
