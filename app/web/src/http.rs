@@ -13,11 +13,12 @@ use wasm_bindgen::prelude::{JsError, JsValue, wasm_bindgen};
 use wasm_bindgen_futures::JsFuture;
 
 /// A response.
-#[wasm_bindgen(getter_with_clone)]
+#[wasm_bindgen]
 pub struct Answer {
     /// Its status.
     pub status: u16,
     /// The names and values of its headers, in turn.
+    #[wasm_bindgen(getter_with_clone)]
     pub headers: Vec<String>,
     body: BodyDataStream,
 }

@@ -7,7 +7,7 @@ import {isInCode} from './markup.js';
 
 /** Maximum number of emoji that are suggested. Their list scrolls. */
 const MAX_EMOJI = 30;
-/** A character after which a word can begin. It is tested alone, because V8 14.6 does not match an emoji with this class before `$`. */
+/** A character after which a word can begin. It is tested alone: before `$`, V8 14.6 matches no emoji with this. */
 const BOUNDARY = /[\s(\p{Extended_Pictographic}\p{Emoji_Modifier}]|\u{fe0f}/u;
 /** An emoji needs two letters, so that `:D` is left alone. */
 const TRIGGER = /(?::[\p{L}\p{N}_+-]{2,40}|@[\p{L}\p{N}_.@-]{0,60})$/u;
