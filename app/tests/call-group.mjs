@@ -15,6 +15,7 @@ import {
   usePrivateCalls,
 } from './callers.mjs';
 import {Person, checkProblems, does, keyOf, play, review, run} from './stage.mjs';
+import {PHONE} from './thumb.mjs';
 
 const PEOPLE = [
   ['alice', 'a.localhost', 'Alice Adler'],
@@ -23,8 +24,15 @@ const PEOPLE = [
   ['dave', 'a.localhost', 'Dave Okafor'],
 ];
 
+/** A person whose window has the size and the touch screen of a phone. */
+class OnPhone extends Person {
+  enter(options) {
+    return super.enter({...options, context: PHONE});
+  }
+}
+
 await play(async (cast) => {
-  const people = PEOPLE.map(([name, relay]) => cast(new Person(name, relay)));
+  const people = PEOPLE.map(([name, relay]) => cast(new (name === 'dave' ? OnPhone : Person)(name, relay)));
   const [alice, bob, carol, dave] = people;
   await Promise.all(people.map((person, index) => person.enrol(PEOPLE[index][2])));
   for (const other of [bob, carol, dave]) await alice.befriend(other);
@@ -63,12 +71,15 @@ await play(async (cast) => {
   await press(carol, 'Mute microphone');
   await hears(alice.page, [bob.number, dave.number]);
   await review(alice.page, 'four people');
+  await sees(dave.page, [alice.number, bob.number]);
+  await review(dave.page, 'four people on a phone');
   await press(carol, 'Unmute microphone');
 
   console.log('a screen reaches all');
   await press(bob, 'Share screen');
   for (const {page} of [alice, carol, dave]) await seesScreens(page, [bob.number]);
   await review(alice.page, 'four people and a screen');
+  await review(dave.page, 'four people and a screen on a phone');
   await press(bob, 'Stop sharing');
   for (const person of [alice, bob, dave]) await press(person, 'Turn camera off');
 
