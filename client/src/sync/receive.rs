@@ -115,6 +115,7 @@ pub(super) async fn take_in(
         if pushes.is_empty() {
             return Ok(cursor);
         }
+        context.vault.give_way(TURN).await?;
         tx = ClientTx::begin(context).await?;
     }
 }

@@ -21,12 +21,14 @@ pub(crate) mod rooms;
 use std::collections::{BTreeMap, BTreeSet, HashMap, VecDeque};
 use std::fs::TryLockError;
 use std::sync::Arc;
+use std::time::Duration;
 
 use futures::future::BoxFuture;
 use posthouse_crypto::Account;
 use posthouse_crypto::room::member::{DecryptedMessage, Keys, Room};
 use posthouse_runtime::fs::{self, File};
 use posthouse_runtime::task::pause;
+use posthouse_runtime::time::Instant;
 use posthouse_spec::client::delivery::MessageDelivery;
 use posthouse_spec::{AccountId, MailboxSeq, RoomId};
 use rusqlite::Connection;
@@ -209,6 +211,18 @@ impl Vault {
     /// Checks whether a task waits for the lock on the vault.
     pub(crate) fn is_wanted(&self) -> bool {
         Arc::strong_count(&self.waiting) > 1
+    }
+
+    /// Lets other tasks use the vault for as long as they ask for it, up to a limit. They often take the lock many times in a row, and
+    /// a batch would otherwise have to commit for each.
+    pub(crate) async fn give_way(&self, limit: Duration) -> Result<(), VaultError> {
+        let began = Instant::now();
+        loop {
+            let _lock = self.read_patiently().await?;
+            if !self.is_wanted() || began.elapsed() >= limit {
+                return Ok(());
+            }
+        }
     }
 
     /// Waits for the lock on the vault, and begins a transaction.
@@ -562,5 +576,28 @@ mod tests {
         drop(lock);
         drop(take_lock(&profile).unwrap());
         drop(inherited);
+    }
+
+    #[tokio::test]
+    async fn a_batch_gives_way_until_the_others_are_done_or_their_time_is_over() {
+        let folder = tempfile::tempdir().unwrap();
+        let profile = Profile::locate(Some(folder.path()), "me").unwrap();
+        let vault = Vault::create(&profile, &Unlock::KeyFile(folder.path().join("key"))).await.unwrap();
+        tokio::time::pause();
+        for (limit_ms, expected) in [(1_000, 8), (25, 3)] {
+            let turns = std::cell::Cell::new(0);
+            let other = async {
+                for _ in 0..8 {
+                    let _lock = vault.read().await.unwrap();
+                    tokio::time::sleep(Duration::from_millis(10)).await;
+                    turns.set(turns.get() + 1);
+                }
+            };
+            let batch = async {
+                vault.give_way(Duration::from_millis(limit_ms)).await.unwrap();
+                turns.get()
+            };
+            assert_eq!(tokio::join!(biased; other, batch).1, expected);
+        }
     }
 }
