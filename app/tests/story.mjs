@@ -209,6 +209,9 @@ await play(async (cast) => {
   await alice.page.locator('.composer input[type=file]').setInputFiles(unsent);
   const files = async () => (await import('./bundle.js')).load('/api/connection.js').call('desktop.draft_files');
   while ((await alice.page.evaluate(files)).files.length === 0) await alice.page.waitForTimeout(50);
+  // The web app asks before it leaves while the draft is being saved.
+  const isSaving = async () => (await import('./bundle.js')).load('/state/account.js').drafts.isSaving;
+  while (await alice.page.evaluate(isSaving)) await alice.page.waitForTimeout(50);
   await alice.reopenVault();
   await alice.choose(bob.alias);
   await alice.page.locator('.picked-file', {hasText: 'unsent.txt'}).waitFor();
