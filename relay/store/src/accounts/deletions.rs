@@ -251,17 +251,7 @@ impl Tx {
             devices_of_account!()
         );
         self.run_with_id(unnamed.to_owned(), id.as_bytes(), doing).await?;
-        let rooms = self.rooms_without_others(&id).await?;
-        for room in &rooms {
-            for table in TABLES_OF_ROOM {
-                self.run_with_id(format!("DELETE FROM {table} WHERE room = ?1"), room.as_bytes(), doing)
-                    .await?;
-            }
-        }
-        // Cached rooms contain rosters and the effect of blocks.
-        self.caches.rooms.clear();
-        self.caches.slots.clear();
-        (self.caches.deferred, self.caches.deferred_by_origin) = Default::default();
+        self.delete_rooms_without_others(&id).await?;
         Query::new("INSERT INTO deletions (account, deleted, wish) VALUES (?,?,?)")
             .bind(id.as_bytes().as_slice())
             .bind(sql(now.0))
@@ -269,7 +259,6 @@ impl Tx {
             .execute(self.conn.tx().await?)
             .await
             .map_err(StoreError::sql(doing))?;
-        self.forget_at_shards(&id, rooms).await?;
         self.restrict_account(&id).await?;
         for blocker in blockers {
             self.copy_account(&blocker).await?;
@@ -324,12 +313,34 @@ impl Tx {
         Ok(())
     }
 
-    /// Returns the rooms that no other account is in.
+    /// Deletes the rooms that only a deleted account is in, and makes the shards forget the account.
+    ///
+    /// A room with an open end stays until the end is announced, because messages may still be on their way to its former members.
+    pub(crate) async fn delete_rooms_without_others(
+        &mut self,
+        account: &AccountId,
+    ) -> Result<(), StoreError> {
+        let rooms = self.rooms_without_others(account).await?;
+        for room in &rooms {
+            for table in TABLES_OF_ROOM {
+                let delete = format!("DELETE FROM {table} WHERE room = ?1");
+                self.run_with_id(delete, room.as_bytes(), "delete an account's room").await?;
+            }
+        }
+        // Cached rooms contain rosters and the effect of blocks.
+        self.caches.rooms.clear();
+        self.caches.slots.clear();
+        (self.caches.deferred, self.caches.deferred_by_origin) = Default::default();
+        self.forget_at_shards(account, rooms).await
+    }
+
+    /// Returns the rooms that no other account is in, and that have no open end.
     async fn rooms_without_others(&mut self, account: &AccountId) -> Result<Vec<RoomId>, StoreError> {
         let rows = Query::new(
             "SELECT DISTINCT m.room FROM members m \
              WHERE m.account = ?1 AND m.to_epoch IS NULL AND NOT EXISTS \
-             (SELECT 1 FROM members o WHERE o.room = m.room AND o.to_epoch IS NULL AND o.account <> ?1)",
+             (SELECT 1 FROM members o WHERE o.room = m.room AND o.to_epoch IS NULL AND o.account <> ?1) \
+             AND NOT EXISTS (SELECT 1 FROM open_ends e WHERE e.room = m.room)",
         )
         .bind(account.as_bytes().as_slice())
         .fetch_all(self.conn.tx().await?)

@@ -65,6 +65,15 @@ impl Tx {
         if !old.change_to(&next).left.is_empty() {
             self.tell_all(shards, Change::Ended { room, epoch });
         }
+        // The deletion of its last member may have left the room for this moment.
+        let mut accounts = next.entries().map(|entry| entry.account);
+        if let Some(last) = accounts.next()
+            && accounts.all(|account| account == last)
+            && self.are_deleted(&[last]).await?
+        {
+            self.flush().await?;
+            self.delete_rooms_without_others(&last).await?;
+        }
         Ok(())
     }
 }

@@ -161,6 +161,19 @@ async fn a_deleted_account_leaves_nothing_at_the_shards_and_senders_are_told() {
 }
 
 #[tokio::test]
+async fn a_deletion_does_not_overtake_the_last_message_to_a_removed_member() {
+    let split = Split::with_chat(Quotas::default()).await;
+    let gone = split.people[0].who.account;
+    split.send(0, 1, "last words").await;
+    split.owner().advance(Epoch(0), &[&split.people[0]]).await;
+    split.confirmed(1, split.owner().store.delete_account(NOW, &gone, Deletion::default())).await.unwrap();
+    assert_eq!(split.mail(1).await, ["decided 0", "a.example e0 last words", "a.example ends 0"]);
+    for part in &split.parts {
+        assert_eq!(part.count("rooms").await + part.count("members").await, 0);
+    }
+}
+
+#[tokio::test]
 async fn a_shard_forgets_a_room_that_its_last_member_has_left() {
     let split = Split::with_chat(Quotas::default()).await;
     split.shard_of(1).store.put_slot(NOW, split.people[1].who, slot(1, "read")).await.unwrap();
