@@ -7,6 +7,7 @@ use bytes::Bytes;
 use futures::{AsyncReadExt as _, AsyncWriteExt as _, StreamExt as _};
 use libp2p::multiaddr::Protocol;
 use libp2p::{Multiaddr, PeerId, Stream, StreamProtocol, Swarm};
+use libp2p_stream::OpenStreamError;
 use posthouse_crypto::{SigningKey, hash};
 use posthouse_spec::cbor::{List, Octets, Text};
 use posthouse_spec::envelope::{ENVELOPE_VERSION, Envelope, LaneClass};
@@ -18,16 +19,21 @@ use posthouse_spec::peer::hello::{Hello, HelloResponse, PeerRule};
 use posthouse_spec::{Cbor, Domain, Signed};
 use tokio::io::AsyncWriteExt as _;
 use tokio::net::TcpListener;
+use tokio::time::{sleep, timeout};
 use tokio_util::task::AbortOnDropHandle;
 
 /// Maximum size of an answer, in bytes.
 const MAX_ANSWER: usize = 16 * 1024 * 1024;
 /// Maximum time for an answer or a stream of the relay: longer than the relay's own deadlines.
 const PATIENCE: Duration = Duration::from_secs(60);
+/// Time after which a connection that does not answer counts as turned away.
+const PROBE_TIMEOUT: Duration = Duration::from_secs(5);
+/// Pause before a peer that was turned away dials again.
+const REDIAL_PAUSE: Duration = Duration::from_millis(100);
 
 /// Waits for the relay, at most for [`PATIENCE`].
 async fn within<T>(what: &str, doing: impl Future<Output = Result<T>>) -> Result<T> {
-    match tokio::time::timeout(PATIENCE, doing).await {
+    match timeout(PATIENCE, doing).await {
         Ok(done) => done.with_context(|| what.to_owned()),
         Err(_) => bail!("{what}: the relay was silent for {} s", PATIENCE.as_secs()),
     }
@@ -204,6 +210,28 @@ impl Connection {
         let control = swarm.behaviour().new_control();
         let task = tokio::spawn(drive(swarm));
         Ok(Self { relay, control, _swarm: AbortOnDropHandle::new(task) })
+    }
+
+    /// Dials until the relay admits the connection, as a real relay would. After a relay has closed connections for breaking rules, it
+    /// turns their address away for a while, and all peers of a test share one address.
+    ///
+    /// # Errors
+    /// The address is invalid, or the relay admits no connection within a minute.
+    pub async fn dial_until_admitted(identity: &Identity, address: &str) -> Result<Self> {
+        let admitted = async {
+            loop {
+                let mut connection = Self::dial(identity, address).await?;
+                // Only an admitted connection gets an answer, and asking for an unknown protocol breaks no rule.
+                let unknown = StreamProtocol::new("/posthouse/unknown");
+                let probe = connection.control.open_stream(connection.relay, unknown);
+                if let Ok(Err(OpenStreamError::UnsupportedProtocol(_))) = timeout(PROBE_TIMEOUT, probe).await
+                {
+                    return Ok(connection);
+                }
+                sleep(REDIAL_PAUSE).await;
+            }
+        };
+        within("dial the relay", admitted).await
     }
 
     /// Opens a stream for a protocol.

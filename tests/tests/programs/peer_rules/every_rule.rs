@@ -118,7 +118,7 @@ struct HostilePeer<'a> {
 
 impl HostilePeer<'_> {
     async fn connect(&self) -> Result<Connection> {
-        Connection::dial(&self.identity, &self.relay.peer_address()).await
+        Connection::dial_until_admitted(&self.identity, &self.relay.peer_address()).await
     }
 
     async fn hello(&self, connection: &mut Connection, hello: &Hello) -> Result<Option<PeerRule>> {
@@ -158,7 +158,7 @@ impl HostilePeer<'_> {
         let forged = self.identity.node.sign(&envelope).as_bytes().clone();
         for _ in 0..FORGERIES {
             let _ = self.send(forged.clone()).await;
-            let Ok(mut connection) = self.connect().await else { continue };
+            let mut connection = self.connect().await?;
             if let Ok(Some(rule)) = self.hello(&mut connection, &self.identity.hello()).await {
                 return Ok(Some(rule));
             }
@@ -221,7 +221,8 @@ impl HostilePeer<'_> {
             }
             PeerRule::NotANode => {
                 let other = Identity::publish("another.localhost").await?;
-                let mut connection = Connection::dial(&other, &self.relay.peer_address()).await?;
+                let mut connection =
+                    Connection::dial_until_admitted(&other, &self.relay.peer_address()).await?;
                 self.hello(&mut connection, &identity.hello()).await
             }
             PeerRule::NoHello => Ok(refusal(self.connect().await?.deliver(LANE).await?.1)),
