@@ -172,7 +172,10 @@ pub(super) fn append(text: &mut String, markup: &str, after: &str) {
     } else if markup.starts_with('[') {
         (if text.ends_with(['!', '\\']) { " " } else { "" }, "")
     } else if markup.starts_with('`') {
-        (if text.ends_with('`') { " " } else { "" }, "")
+        // Code needs the edges of a word, which an invisible joiner provides.
+        let joiner = |is_joined| if is_joined { "\u{2060}" } else { "" };
+        let before = joiner(text.strip_suffix('=').unwrap_or(text).ends_with(char::is_alphanumeric));
+        (if text.ends_with('`') { " " } else { before }, joiner(after.starts_with(char::is_alphanumeric)))
     } else {
         let last = text.chars().rev().take(MAX_NESTING + 1).find(|c| *c != '_');
         let is_joined_before = last.is_some_and(|c| c.is_alphanumeric() || "@.-/".contains(c));

@@ -1,4 +1,4 @@
-//! Decides which of `*`, `_`, `~` and `|` may be markup: only those at the edges of words. Markdown also takes those
+//! Decides which of `*`, `_`, `~`, `|` and the backticks may be markup: only those at the edges of words. Markdown also takes those
 //! in `2*3*4` and `__init__.py`, which people who paste something do not expect.
 
 use super::link::begins_link;
@@ -29,6 +29,12 @@ pub(super) fn roles(text: &str) -> Vec<Role> {
     let mut roles = vec![Role::default(); text.len()];
     let (mut at, mut before, mut is_in_link) = (0, Edge::Space, false);
     while let Some(c) = text[at..].chars().next() {
+        if c == '`' {
+            let end = at + text[at..].bytes().take_while(|byte| *byte == b'`').count();
+            roles[at..end].fill(role_of_backticks(&text[..at], &text[end..]));
+            (at, before) = (end, Edge::None);
+            continue;
+        }
         if !is_delimiter(c) {
             before = match c {
                 '(' | '[' | '{' | '"' | '\'' => before,
@@ -53,9 +59,18 @@ pub(super) fn roles(text: &str) -> Vec<Role> {
     roles
 }
 
-/// Returns whether a character ends a word, and so a link: a space, a quotation mark, or a full-width stop or bracket.
+/// Returns the role of backticks between two texts. Any sign ends a word for them, except in the shell's ``a=`date` ``.
+fn role_of_backticks(before: &str, after: &str) -> Role {
+    let is_letter = |c: char| c.is_alphanumeric() && !is_unspaced(c);
+    // A plural may follow code, as in "two `Vec`s".
+    let (before, after) =
+        (before.strip_suffix('=').unwrap_or(before), after.strip_prefix('s').unwrap_or(after));
+    Role { opens: !before.ends_with(is_letter), closes: !after.starts_with(is_letter) }
+}
+
+/// Returns whether a character ends a word, and so a link: a space, a word joiner, a quotation mark, or a full-width stop or bracket.
 pub(super) fn is_separator(c: char) -> bool {
-    c.is_whitespace() || (!c.is_ascii() && "“”„«»…、。，！？：；（）「」『』【】《》".contains(c))
+    c.is_whitespace() || (!c.is_ascii() && "\u{2060}“”„«»…、。，！？：；（）「」『』【】《》".contains(c))
 }
 
 /// Returns whether a character belongs to a script in which no space marks the end of a word.
@@ -105,9 +120,11 @@ fn joins_styles(text: &str, slash: usize) -> bool {
     before.len() < slash && before.ends_with(char::is_alphanumeric) && text[slash + 1..].starts_with('*')
 }
 
-/// Returns whether a styled text may begin so. `~/a`, `*.rs` and `(*)` do not.
+/// Returns whether a styled text may begin so. `~/a`, `*.rs`, `(*)` and `*:22` do not.
 fn may_follow(text: &str) -> bool {
-    text.starts_with("..") || text.starts_with(|c: char| !c.is_whitespace() && !")],;./".contains(c))
+    let is_port = text.strip_prefix(':').is_some_and(|port| port.starts_with(|c: char| c.is_ascii_digit()));
+    text.starts_with("..")
+        || !is_port && text.starts_with(|c: char| !c.is_whitespace() && !")],;./".contains(c))
 }
 
 /// Returns whether a styled text may end so.

@@ -1,8 +1,9 @@
 //! Styles, code and links with a label, within one block.
 //!
-//! pulldown-cmark pairs the delimiters. It reads a skeleton of the text, in which all that must stay as typed is blanked
-//! out, byte for byte. Only the positions of its events are used, so that no character can be changed or lost.
+//! pulldown-cmark pairs the delimiters. It reads a skeleton of the text, in which code and all that must stay as typed is
+//! blanked out, byte for byte. Only the positions of its events are used, so that no character can be changed or lost.
 
+use std::collections::HashMap;
 use std::ops::Range;
 
 use pulldown_cmark::{Event, Options, Parser, Tag};
@@ -33,6 +34,7 @@ pub(super) fn read(text: &str, people: People<'_>, spans: &mut Vec<Span>) {
         return words::read(&Span::plain(text), people, spans);
     }
     let mut marked = Marked { text, roles: roles(text), flags: vec![0; text.len()], links: Vec::new() };
+    marked.find_code();
     marked.find_markdown();
     marked.find_spoilers();
     let mut at = 0;
@@ -66,7 +68,6 @@ impl Marked<'_> {
                     depth += 1;
                 }
                 Event::End(_) => depth -= 1,
-                Event::Code(_) => self.code(range),
                 _ => {}
             }
         }
@@ -77,9 +78,10 @@ impl Marked<'_> {
         for (at, c) in self.text.char_indices() {
             let Role { opens, closes } = self.roles[at];
             let stand_in = match c {
+                _ if self.flags[at] & CODE != 0 => '.',
                 '*' | '_' | '~' if opens || closes => c,
                 '[' if self.text[..at].ends_with(['!', '\\']) => '.',
-                '`' | '[' | ']' | '(' | ')' => c,
+                '[' | ']' | '(' | ')' => c,
                 _ if c.is_whitespace() => ' ',
                 _ if c.is_alphanumeric() && !is_unspaced(c) => 'x',
                 _ => '.',
@@ -102,21 +104,54 @@ impl Marked<'_> {
         };
         // Single delimiters on different lines of a log have nothing to do with each other.
         let is_apart = if width == 1 { typed.contains('\n') } else { typed.contains("\n\n") };
-        if !is_apart && self.roles[range.start].opens && self.roles[range.end - 1].closes {
+        if !is_apart
+            && self.has_words(range.clone())
+            && self.roles[range.start].opens
+            && self.roles[range.end - 1].closes
+        {
             self.mark(range, style, width);
         }
     }
 
-    fn code(&mut self, range: Range<usize>) {
-        let Some(typed) = self.text.get(range.clone()) else { return };
-        let code = typed.trim_matches('`');
-        let fence = (typed.len() - code.len()) / 2;
+    /// Checks whether a range has more than signs. `*:*` and `||' '||` are no styles.
+    fn has_words(&self, range: Range<usize>) -> bool {
+        self.text[range.clone()].contains(|c: char| c.is_alphanumeric() || !c.is_ascii())
+            || self.flags[range].iter().any(|flags| flags & CODE != 0)
+    }
+
+    /// Finds code. It ends at the next run of as many backticks as it began with.
+    fn find_code(&mut self) {
+        let (mut runs, mut at) = (Vec::new(), 0);
+        for run in self.text.as_bytes().chunk_by(|one, next| (*one == b'`') == (*next == b'`')) {
+            runs.extend((run[0] == b'`').then_some(at..at + run.len()));
+            at += run.len();
+        }
+        let mut next_of_length = HashMap::new();
+        let ends: Vec<_> = runs.iter().rev().map(|run| next_of_length.insert(run.len(), run.end)).collect();
+        let mut done = 0;
+        for (run, end) in runs.iter().zip(ends.into_iter().rev()) {
+            if let Some(end) = end
+                && run.start >= done
+                && self.roles[run.start].opens
+                && self.roles[end - 1].closes
+                && self.code(run.start..end, run.len())
+            {
+                done = end;
+            }
+        }
+    }
+
+    /// Marks a range as code. Returns false if it is none.
+    fn code(&mut self, range: Range<usize>, fence: usize) -> bool {
+        let code = &self.text[range.start + fence..range.end - fence];
         // Compilers quote `like this', so the second backtick begins another quotation.
-        let is_quotation = code.contains('\'') && code.ends_with(' ') && !code.starts_with(' ');
-        if !code.trim().is_empty() && !is_quotation && (fence >= 3 || !code.contains('\n')) {
+        let is_quotation = code.ends_with(' ') && !code.starts_with(' ') && code.contains('\'');
+        let is_code = !code.trim().is_empty() && !is_quotation && (fence >= 3 || !code.contains('\n'));
+        if is_code {
             let padding = usize::from(code.starts_with(' ') && code.ends_with(' '));
             self.mark(range, CODE, fence + padding);
         }
+        is_code
     }
 
     fn link(&mut self, range: Range<usize>) {
@@ -137,7 +172,14 @@ impl Marked<'_> {
             match start {
                 _ if self.flags[at] & (CODE | MARKUP) != 0 => {}
                 Some(from) if self.roles[at].closes => {
-                    self.mark(from..at + 2, SPOILER, 2);
+                    // In SQL, the bars join a quoted string to its neighbours.
+                    let hidden = &self.text[from + 2..at];
+                    let string = hidden.strip_prefix('\'').and_then(|rest| rest.strip_suffix('\''));
+                    let is_sql =
+                        string.is_some_and(|string| string.starts_with([' ', ',']) || string.ends_with(' '));
+                    if self.has_words(from..at) && !is_sql {
+                        self.mark(from..at + 2, SPOILER, 2);
+                    }
                     start = None;
                 }
                 None if self.roles[at].opens => start = Some(at),

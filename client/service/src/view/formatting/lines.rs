@@ -39,6 +39,8 @@ struct Reader<'a> {
 struct Line<'a> {
     text: &'a str,
     is_diff: bool,
+    /// Whether it subtracts or multiplies in a sum, so that its sign is no bullet.
+    is_step: bool,
 }
 
 impl Reader<'_> {
@@ -86,8 +88,9 @@ impl Reader<'_> {
         let (mut paragraph, mut at) = (0, 0);
         while let Some(line) = lines.get(at) {
             let quoted: Vec<&str> = lines[at..].iter().map_while(|line| self.quoted(*line)).collect();
-            let item = Item::of(line.text)
-                .filter(|item| !line.is_diff && (item.indent <= MAX_FIRST_INDENT || !lists.is_empty()));
+            let item = Item::of(line.text).filter(|item| {
+                !line.is_diff && !line.is_step && (item.indent <= MAX_FIRST_INDENT || !lists.is_empty())
+            });
             if !is_blank(line.text) && item.is_none() {
                 lists.clear();
             }
@@ -174,7 +177,7 @@ impl<'a> Item<'a> {
         let (marker, text) = line.trim_start_matches([' ', '\t']).split_once(' ')?;
         let marker = match marker.strip_suffix(['.', ')']) {
             Some(number) if (1..=MAX_DIGITS).contains(&number.len()) && is_number(number) => marker,
-            _ if matches!(marker, "-" | "*" | "•") => "•",
+            _ if matches!(marker, "-" | "*" | "•" | "◦") => "•",
             _ => return None,
         };
         // Neither a rule nor a line of a crontab is an item.
@@ -183,7 +186,7 @@ impl<'a> Item<'a> {
     }
 }
 
-/// Marks the lines of pasted diffs, in which `-` and `>` are no markup.
+/// Marks the lines of pasted diffs, in which `-` and `>` are no markup, and the steps of sums.
 fn with_diffs<'a>(lines: &[&'a str]) -> Vec<Line<'a>> {
     let is_added = |line: &&str| {
         line.strip_prefix('+').is_some_and(|rest| !rest.starts_with(|c: char| c.is_ascii_digit()))
@@ -194,9 +197,28 @@ fn with_diffs<'a>(lines: &[&'a str]) -> Vec<Line<'a>> {
         is_diff = goes_on
             || group.iter().any(|line| is_hunk(line))
             || (group.iter().any(is_added) && group.iter().any(|line| line.starts_with('-')));
-        marked.extend(group.iter().map(|text| Line { text, is_diff }));
+        let has_result =
+            group.iter().any(|line| line.trim_start().strip_prefix('=').is_some_and(begins_with_amount));
+        for (at, text) in group.iter().enumerate() {
+            let follows_amount = at > 0
+                && (is_amount(group[at - 1]) || marked.last().is_some_and(|line: &Line<'_>| line.is_step));
+            let operand = text.trim_start().strip_prefix(['-', '*']).and_then(|rest| rest.strip_prefix(' '));
+            let is_step =
+                operand.is_some_and(|operand| (has_result || follows_amount) && begins_with_amount(operand));
+            marked.push(Line { text, is_diff, is_step });
+        }
     }
     marked
+}
+
+fn begins_with_amount(text: &str) -> bool {
+    text.trim_start_matches([' ', '$', '€', '£', '¥']).starts_with(|c: char| c.is_ascii_digit())
+}
+
+/// Returns whether a line has only a number, perhaps with its currency.
+fn is_amount(line: &str) -> bool {
+    begins_with_amount(line)
+        && line.chars().all(|c| c.is_ascii_digit() || c.is_whitespace() || ".,'$€£¥".contains(c))
 }
 
 /// Returns whether a line begins a part of a diff: `@@ -1 +1 @@`, or `2,3c2`.

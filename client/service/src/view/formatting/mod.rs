@@ -2,8 +2,8 @@
 //!
 //! | file | finds |
 //! | --- | --- |
-//! | `lines` | code blocks, quotes, lists and pasted diffs |
-//! | `delimiters` | the asterisks, underscores, tildes and bars that may be markup |
+//! | `lines` | code blocks, quotes, lists, and pasted diffs and sums |
+//! | `delimiters` | the asterisks, underscores, tildes, bars and backticks that may be markup |
 //! | `inline` | styles, code and links with a label, with pulldown-cmark |
 //! | `words` | links without a label, and mentions |
 //! | `bare` | web addresses without a scheme, email addresses and phone numbers |
