@@ -229,6 +229,29 @@ async fn an_import_skips_a_message_that_came_through_another_room_of_its_chat() 
 }
 
 #[tokio::test]
+async fn an_imported_copy_follows_a_message_that_is_sent_again_under_a_new_id() {
+    let world = World::new();
+    let (alice, bob, _) = friends(&world).await;
+    tells(&world, &alice, &bob, &["tea"]).await;
+    let path = file(&bob, "export.jsonl", exported(&bob.client).await.as_bytes());
+    sql(&bob, "DELETE FROM messages").await;
+    bob.client.import(&path, false).await.expect("imported");
+    let chat = Conversation::With(alice.alias().clone());
+    let ids = async || {
+        Vec::from_iter(
+            bob.client.history(&chat, Page::default()).await.unwrap().iter().filter_map(|it| it.id),
+        )
+    };
+    let (earlier, new) = (ids().await[0], posthouse_spec::MessageId::new([7; 32]));
+    let mut tx = bob.context().vault.begin().await.unwrap();
+    let has_arrived =
+        message::replace_id(tx.db().unwrap(), &alice.context().owner.account.id(), &earlier, &new);
+    assert!(!has_arrived.unwrap(), "the message itself must still replace the copy");
+    tx.commit().await.unwrap();
+    assert_eq!(ids().await, [new]);
+}
+
+#[tokio::test]
 async fn history_is_paged_both_ways() {
     let world = World::new();
     let (alice, bob, _) = friends(&world).await;

@@ -288,14 +288,17 @@ pub(crate) fn has_id(db: &Connection, account: &AccountId, id: &MessageId) -> Re
     )
 }
 
-/// Gives a message the id under which its author has sent it again. Returns `false` if it is not here.
+/// Gives a message the id under which its author has sent it again. Returns `false` if it has not arrived. A copy from an
+/// export also gets the id, so that it gives way to the message.
 pub(crate) fn replace_id(
     db: &Connection,
     account: &AccountId,
     earlier: &MessageId,
     id: &MessageId,
 ) -> Result<bool, VaultError> {
-    if !has_id(db, account, earlier)? {
+    let (has_arrived, is_here) =
+        (has_id(db, account, earlier)?, "SELECT 1 FROM messages WHERE id = ? AND +account = ?");
+    if !db.exists(is_here, params![earlier.as_bytes(), account.as_bytes()])? {
         return Ok(false);
     }
     for statement in [
@@ -306,7 +309,7 @@ pub(crate) fn replace_id(
     ] {
         db.run(statement, params![earlier.as_bytes(), id.as_bytes(), account.as_bytes()])?;
     }
-    Ok(true)
+    Ok(has_arrived)
 }
 
 /// Data that is stored when an outgoing message is encrypted.
