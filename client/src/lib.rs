@@ -117,7 +117,8 @@ pub use model::event::{
 pub use model::file::{Attachment, size_in_words};
 pub use model::group_mention::MentionSettings;
 pub use model::import::{
-    DateChoice, DateOrder, ExportedChat, ImportOutcome, ImportPreview, ImportProgress, Origin, PastImport,
+    DateChoice, DateOrder, ExportedChat, ImportOutcome, ImportPreview, ImportProgress, ImportRemark, Origin,
+    PastImport,
 };
 pub use model::invite_link::{Applicant, Join, JoinState, LinkFault, LinkTerms, RoomLink};
 pub use model::link_preview::LinkPreview;

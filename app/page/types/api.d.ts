@@ -3413,6 +3413,8 @@ export interface Lines {
     added: number;
     /** Number of messages that the vault already had. */
     known: number;
+    /** Number of messages of earlier imports whose text, author or time has changed. */
+    corrected: number;
     /** Number of invalid lines that were skipped. */
     skipped: number;
     /** Number of files that were skipped because they are damaged in the export. */
@@ -4840,7 +4842,7 @@ export interface ImportPreview {
   dates: DateChoice[];
   /** The chats that have messages. */
   chats: ExportedChat[];
-  /** The names of the authors, by their ids in the export. */
+  /** The names of the authors, by their ids in the export. Of more than 20,000, only the most active are listed. */
   people: Record<string, string>;
   /** The id of the user, if the export specifies it. */
   me: string | null;
@@ -4848,6 +4850,8 @@ export interface ImportPreview {
   problems: number;
   /** Descriptions of the first few problems. */
   first_problems: string[];
+  /** What an import leaves out, or has to guess. */
+  remarks: ImportRemark[];
 }
 
 /** The progress of an import. */
@@ -4856,6 +4860,16 @@ export interface ImportProgress {
   done: number;
   /** Total number of messages. It is 0 when the import has ended. */
   total: number;
+}
+
+/** A kind of content that an import leaves out, or has to guess. */
+export interface ImportRemark {
+  /** A stable name, such as `reactions` or `assumed-zone`. */
+  code: string;
+  /** What is counted, in English. */
+  description: string;
+  /** How often it occurs in the export. */
+  count: number;
 }
 
 export interface InvitedPerson {

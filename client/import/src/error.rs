@@ -40,6 +40,16 @@ pub enum ExportError {
     /// The user must choose [`Options::dates`](crate::Options::dates).
     #[error("its dates can be read in several ways: specify whether the day, month or year comes first")]
     AmbiguousDates(Vec<DateReading>),
+    /// The chosen order of dates does not fit the file.
+    #[error(
+        "{impossible} of its {all} dates are impossible in the chosen order: choose another order, or leave it to Posthouse"
+    )]
+    WrongDates {
+        /// Number of dates that do not exist in that order, or are in the future.
+        impossible: u64,
+        /// Number of all dates.
+        all: u64,
+    },
     /// The list of files in a zip cannot be read.
     #[error("the zip file is truncated or damaged: copy or export it again")]
     DamagedZip,

@@ -8,26 +8,38 @@
 //! the export are read. All functions block.
 //!
 //! `files` makes zips and folders look the same. `text` divides a file into lines or JSON values. `formats` has one reader for each
-//! program.
+//! program. A reader finds styled text, quotes and events, and `form` is the one place that turns them into the text of a Posthouse
+//! message. What a reader drops or guesses is a [`Remark`]. [`repeat`] finds the messages that an earlier import has stored.
 
 mod error;
+mod event;
 mod export;
 mod files;
+mod form;
 mod formats;
 pub mod limits;
+mod markup;
 mod options;
 mod record;
+mod remark;
+pub mod repeat;
+mod slack_emoji;
 pub mod slack_text;
+mod styled;
 mod summary;
 #[cfg(test)]
 mod tests;
 mod text;
 
 pub use error::ExportError;
+pub use event::Event;
 pub use export::{Export, Records};
+pub use form::{ABSENT, add_line, is_note};
 pub use formats::Format;
 pub use options::{DateOrder, DateReading, Options};
 pub use record::{Attachment, Cause, Chat, ChatKind, Kind, Message, MessageKey, Person, Problem, Record};
-pub use summary::{ChatSummary, Summary};
+pub use remark::Remark;
+pub use styled::{Quote, StyledText};
+pub use summary::{Author, ChatSummary, Summary};
 pub use text::encoding::{NotText, Utf8Reader, decoded, is_utf16};
 pub use text::lines::read_line;

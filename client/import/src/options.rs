@@ -4,6 +4,8 @@ use jiff::Timestamp;
 use jiff::civil::{Date, DateTime};
 use jiff::tz::TimeZone;
 
+use crate::remark::Remark;
+
 /// How times are read.
 #[derive(Debug, Clone)]
 pub struct Options {
@@ -11,6 +13,8 @@ pub struct Options {
     pub dates: Option<DateOrder>,
     /// The time zone for times that do not specify one.
     pub zone: TimeZone,
+    /// Whether the user has chosen that zone.
+    pub is_zone_chosen: bool,
     /// The current time. A date in the future is misread.
     pub now: Timestamp,
 }
@@ -38,6 +42,16 @@ pub struct DateReading {
 }
 
 impl Options {
+    /// Returns the remark for a time that has no zone.
+    pub(crate) fn remark_on_local_time(&self) -> Option<Remark> {
+        (!self.is_zone_chosen).then_some(Remark::AssumedZone)
+    }
+
+    /// Returns the remark for a time that is exact.
+    pub(crate) fn remark_on_exact_time(&self) -> Option<Remark> {
+        (self.is_zone_chosen || self.dates.is_some()).then_some(Remark::ExactTime)
+    }
+
     /// Converts a local time. In the hour that comes twice, it is the first one that follows the message before.
     pub(crate) fn instant(&self, local: DateTime, before: Option<Timestamp>) -> Option<Timestamp> {
         /// Seconds by which messages can be out of order without a change of the clocks.

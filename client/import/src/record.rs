@@ -3,7 +3,10 @@
 use jiff::Timestamp;
 use sha2::{Digest as _, Sha256};
 
+use crate::event::{Action, Event};
 use crate::limits::{MAX_NAME, MAX_RECORD};
+use crate::remark::Remark;
+use crate::styled::{Quote, StyledText};
 
 /// Maximum length of a quotation from a file, characters.
 const MAX_EXCERPT: usize = 80;
@@ -17,6 +20,17 @@ pub enum Record {
     Chat(Chat),
     /// A message. Those of one chat come in the order in which they are shown, even where their times go backwards.
     Message(Message),
+    /// A later version of a message, with the key and the time of the original. It has only the text, and no files.
+    Edit(Message),
+    /// The key of a record that is no message, although earlier versions of Posthouse have imported it as one.
+    NoMessage {
+        /// The number of its chat.
+        chat: usize,
+        /// The key.
+        key: MessageKey,
+    },
+    /// How often something is dropped or guessed, apart from the remarks of single messages.
+    Remark(Remark, u64),
     /// Something that was not understood.
     Problem(Problem),
 }
@@ -30,6 +44,10 @@ pub struct Chat {
     pub id: Option<String>,
     /// The name of the group or of the other person.
     pub name: Option<String>,
+    /// Whether that name only stands in for a missing one.
+    pub has_stand_in: bool,
+    /// What identifies a chat without an id, if that is not its name.
+    pub folder: Option<String>,
     /// Its kind, if the export says it.
     pub kind: Option<ChatKind>,
 }
@@ -62,7 +80,8 @@ impl Person {
 
 /// Identifies a message within its chat, also in a later export. In most formats, later messages have higher keys.
 ///
-/// WhatsApp has no ids. There the key changes with the text, the name of the sender, and the zone of the phone.
+/// WhatsApp has no ids. There the key changes with the text, the name of the sender, and the zone of the phone, so [`repeat`](crate::repeat)
+/// compares the messages themselves.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct MessageKey(pub [u8; 32]);
 
@@ -97,17 +116,25 @@ pub struct Message {
     /// Its kind.
     pub kind: Kind,
     /// Its text, or the caption of its files.
-    pub text: String,
+    pub text: StyledText,
+    /// What has happened, if its kind is [`Kind::System`].
+    pub events: Vec<Event>,
     /// The words that the export has in place of deleted or omitted content. Show them: somebody may have typed them.
     pub placeholder: Option<String>,
     /// Its files.
     pub files: Vec<Attachment>,
-    /// Whether it was edited.
-    pub edited: bool,
+    /// When it was last edited. If the export says only that it was edited, this is the time at which it was sent.
+    pub edited: Option<Timestamp>,
     /// Whom it was forwarded from. The name is empty if it is unknown.
     pub forwarded_from: Option<String>,
     /// The message that it answers, which the export may lack.
     pub reply_to: Option<MessageKey>,
+    /// A copy of the message that it answers. It is needed only if that message is missing.
+    pub answered: Option<Quote>,
+    /// Whether the export lacks the name of its author, or of someone in its event.
+    pub has_stand_in: bool,
+    /// What was dropped or guessed.
+    pub remarks: Vec<Remark>,
 }
 
 impl Message {
@@ -119,25 +146,47 @@ impl Message {
             time,
             sender: None,
             kind: Kind::Text,
-            text: String::new(),
+            text: StyledText::default(),
+            events: Vec::new(),
             placeholder: None,
             files: Vec::new(),
-            edited: false,
+            edited: None,
             forwarded_from: None,
             reply_to: None,
+            answered: None,
+            has_stand_in: false,
+            remarks: Vec::new(),
         }
     }
 
-    /// Turns it into an event.
-    pub(crate) fn into_event(self, text: String) -> Self {
-        Self { kind: Kind::System, sender: None, text, ..self }
+    /// Turns it into an event, or into several that have happened at once.
+    pub(crate) fn into_event(mut self, events: impl IntoIterator<Item = Event>) -> Self {
+        let events: Vec<_> = events.into_iter().collect();
+        self.note(
+            Remark::UnknownEvent,
+            events.iter().filter(|it| matches!(it.action, Action::Unknown(_))).count(),
+        );
+        Self { kind: Kind::System, sender: None, events, ..self }
+    }
+
+    /// Records whether the export has the name of its author.
+    pub(crate) fn note_name(&mut self, is_named: bool) {
+        self.has_stand_in = !is_named;
+        self.note(Remark::UnnamedAuthor, (!is_named).into());
+    }
+
+    /// Adds a remark so many times.
+    pub(crate) fn note(&mut self, remark: Remark, count: usize) {
+        self.remarks.extend(std::iter::repeat_n(remark, count));
     }
 
     /// Derives the kind of an ordinary message from its content.
     pub(crate) fn with_derived_kind(self) -> Self {
         let kind = match self.kind {
             Kind::Text if self.files.iter().any(|file| file.path.is_some()) => Kind::File,
-            Kind::Text if !self.files.is_empty() || self.text.is_empty() => Kind::Omitted,
+            Kind::Text if !self.files.is_empty() || self.text.is_empty() && self.answered.is_none() => {
+                Kind::Omitted
+            }
             kind => kind,
         };
         Self { kind, ..self }
@@ -207,11 +256,15 @@ pub enum Cause {
     /// A word beside the time is unknown. The messages are read nevertheless.
     #[error("a word next to the time was not recognised, so such times may be wrong by 12 hours")]
     HalfOfDay,
-    /// A message has many lines that look like messages. It is read as one.
+    /// A message has lines that look like messages with another form of date. It is read as one.
     #[error(
-        "many lines in this message have dates in another format: if several exports were joined, import them one by one"
+        "this message contains lines with dates in another format, which are kept as part of it: if several exports were joined, \
+         import them one by one"
     )]
     Joined,
+    /// A line looks like a message, but its date does not exist in the order that the file uses.
+    #[error("this date is impossible, so the line is kept as part of the message before it")]
+    ImpossibleDate,
     /// It is not in UTF-8.
     #[error("this is not in UTF-8: use the original export, or save the file as UTF-8")]
     Encoding,

@@ -7,6 +7,7 @@ use jiff::Timestamp;
 use crate::error::{ExportError, check_count};
 use crate::limits::MAX_NAMES;
 use crate::record::{Chat, Kind, Message, MessageKey, Problem, Record};
+use crate::remark::Remark;
 
 /// Number of problems that are kept.
 const SHOWN_PROBLEMS: usize = 10;
@@ -16,14 +17,25 @@ const SHOWN_PROBLEMS: usize = 10;
 pub struct Summary {
     /// The chats, by number. Some may have no messages.
     pub chats: BTreeMap<usize, ChatSummary>,
-    /// The newest name of each author, by id.
-    pub people: BTreeMap<String, String>,
+    /// The authors, by id.
+    pub people: BTreeMap<String, Author>,
     /// The id of the person who made the export, if it says so.
     pub owner: Option<String>,
     /// Number of problems.
     pub problems: u64,
     /// The first of them.
     pub first_problems: Vec<Problem>,
+    /// How often each kind of thing is dropped or guessed.
+    pub remarks: BTreeMap<Remark, u64>,
+}
+
+/// An author in an export.
+#[derive(Debug, Clone, PartialEq, Eq, Default)]
+pub struct Author {
+    /// Their newest name.
+    pub name: String,
+    /// Number of their messages.
+    pub messages: u64,
 }
 
 /// What an export has of one chat.
@@ -61,8 +73,15 @@ impl Summary {
             }
             Record::Message(message) => {
                 self.chats.entry(message.chat).or_default().add(&message);
-                self.people.extend(message.sender.map(|sender| (sender.id, sender.name)));
+                message.remarks.iter().for_each(|remark| self.note(*remark, 1));
+                if let Some(sender) = message.sender {
+                    let author = self.people.entry(sender.id).or_default();
+                    (author.name, author.messages) = (sender.name, author.messages + 1);
+                }
             }
+            Record::Edit(_) => self.note(Remark::EarlierVersion, 1),
+            Record::NoMessage { .. } => {}
+            Record::Remark(remark, count) => self.note(remark, count),
             Record::Problem(problem) => {
                 self.problems += 1;
                 if self.first_problems.len() < SHOWN_PROBLEMS {
@@ -71,6 +90,14 @@ impl Summary {
             }
         }
         check_count(self.chats.len().max(self.people.len()), "chats or people", MAX_NAMES)
+    }
+
+    /// Adds to the count of a remark.
+    pub fn note(&mut self, remark: Remark, count: u64) {
+        if count > 0 {
+            let sum = self.remarks.entry(remark).or_default();
+            *sum = sum.saturating_add(count);
+        }
     }
 }
 

@@ -22,7 +22,7 @@ use crate::model::search_filter::SearchFilter;
 use crate::vault::account::import_parts;
 use crate::vault::db::tables;
 use crate::vault::delivery::receipts;
-use crate::vault::messages::imported::{self, ForeignMessage};
+use crate::vault::messages::imported::{self, ForeignMessage, Source};
 use crate::vault::messages::pages::{Author, Filter, Order, Scope, Start};
 use crate::vault::messages::{expiry, imports, message, pages, retention, threads};
 use crate::vault::people::contacts;
@@ -387,7 +387,7 @@ impl Client {
             pause().await;
             // The first pass has counted the invalid lines.
             let Ok(mut message) = line else { continue };
-            if let Some(mut row) = ForeignMessage::of_export(&message) {
+            if let Some(mut row) = ForeignMessage::of_export(&message, Source::OwnExport) {
                 row.imported = now;
                 imported::revive(tx.db()?, &row.origin, now)?;
                 match imported::store(tx.db()?, &self.0.owner, &row)? {

@@ -13,6 +13,7 @@ use super::conversation_keys::conversation_key;
 use super::{Client, FileStream};
 use crate::clock;
 use crate::error::ClientError;
+use crate::imports::earlier::Renamed;
 use crate::imports::source::{ChatExport, ExportTimes, label, refusal};
 use crate::imports::{choices, run};
 use crate::model::import::{ImportOutcome, ImportPreview, ImportProgress, PastImport};
@@ -39,20 +40,31 @@ impl Client {
         times: &'a ExportTimes,
     ) -> BoxFuture<'a, Result<(ChatExport, ImportPreview), ClientError>> {
         Box::pin(async move {
-            let export = ChatExport::read(path, content.map(|content| content.0), times).await?;
+            let mut export = ChatExport::read(path, content.map(|content| content.0), times).await?;
             let (mut preview, by_name) = (export.preview(), self.chats_by_name().await?);
+            let (earlier, mut renamed) = (Renamed::new(&self.0, &export).await?, BTreeMap::new());
             for (chat, (number, room)) in
                 preview.chats.iter_mut().zip(export.rooms(&self.0.owner.account.id()))
             {
-                let mut reader = self.0.vault.read().await?;
+                let (mut reader, about) = (self.0.vault.read().await?, &export.summary.chats[&number]);
                 chat.into = self.continued_by(reader.db()?, &room)?;
                 chat.is_here = room::by_id(reader.db()?, &room)?.is_some();
-                chat.proposed = match export.summary.chats[&number].chat.kind {
+                drop(reader);
+                if chat.into.is_none()
+                    && !chat.is_here
+                    && let Some(place) = earlier.find(about).await?
+                {
+                    renamed.extend(place.read_only_room().map(|room| (number, room)));
+                    chat.is_here = renamed.contains_key(&number);
+                    chat.into = self.key_of(&place).filter(|_| !chat.is_here);
+                }
+                chat.proposed = match about.chat.kind {
                     _ if chat.is_here => None,
                     Some(ChatKind::Notes) => Some(self.0.owner.alias.to_string()),
                     _ => chat.name.as_ref().and_then(|name| by_name.get(&folded_name(name))?.clone()),
                 };
             }
+            export.renamed = renamed;
             Ok((export, preview))
         })
     }
@@ -60,8 +72,9 @@ impl Client {
     /// Imports chats of an export. `me` is the user's id among the people of the preview. `chats` has the numbers of the wanted
     /// chats, each with the conversation that continues it; without one it becomes a chat that can only be read.
     ///
-    /// Messages that are here already are skipped. Drop the future to cancel: what is stored stays, and another call continues.
-    /// A sync passes the messages to the account's other devices, and to nobody else.
+    /// Messages that are here already are skipped, or corrected if the export has another text, author or time for them. Drop the
+    /// future to cancel: what is stored stays, and another call continues. A sync passes the messages to the account's other
+    /// devices, and to nobody else.
     ///
     /// # Errors
     /// The dates are ambiguous, a conversation is unknown or deletes old messages, another import runs, or the vault cannot be written.
@@ -112,11 +125,10 @@ impl Client {
                 } else {
                     choices::clear(tx.db()?, &room, now)?;
                     // Without the program, the name would be confused with that of a contact.
-                    let name = export.summary.chats[&number]
-                        .chat
-                        .name
-                        .as_ref()
-                        .map(|name| format!("{} ({})", label(name), export.program()));
+                    let chat = &export.summary.chats[&number].chat;
+                    let keeps_name = chat.has_stand_in && room::by_id(tx.db()?, &room)?.is_some();
+                    let name = chat.name.as_ref().filter(|_| !keeps_name);
+                    let name = name.map(|name| format!("{} ({})", label(name), export.program()));
                     Place { room: Some(room), name, ..Place::default() }
                 };
                 places.insert(number, place);
@@ -164,6 +176,14 @@ impl Client {
             ConversationId::Peer(peer) => (None, Some(peer), contacts::alias_and_standing(db, &peer)?.0),
         };
         Ok(Place { room, peer, alias, name: None })
+    }
+
+    /// Returns the key of a chat.
+    fn key_of(&self, place: &Place) -> Option<String> {
+        if place.peer == Some(self.0.owner.account.id()) {
+            return Some(self.0.owner.alias.to_string());
+        }
+        place.alias.as_ref().map(ToString::to_string).or(place.room.map(|room| room.to_string()))
     }
 
     /// Returns the key of the chat that an earlier import has chosen, unless its messages are gone.

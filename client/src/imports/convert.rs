@@ -8,7 +8,8 @@ use posthouse_spec::{MessageId, Millis};
 use super::source::{label, millis};
 use crate::model::import::Origin;
 use crate::model::room::MessageKind;
-use crate::vault::messages::imported::{ABSENT, ForeignMessage, Place};
+use crate::vault::messages::imported::{ForeignMessage, Place, Reading, Source};
+use crate::vault::messages::imported_chats::PREFIX;
 
 /// Maximum length of a text beside files, bytes. The rest is for the names of those that turn out to be damaged.
 const MAX_CAPTION: usize = 16 * 1024;
@@ -20,7 +21,14 @@ pub(super) struct Common {
     pub(super) me: Option<String>,
 }
 
+impl Common {
+    pub(super) fn new(program: &str, import: String, me: Option<String>) -> Self {
+        Self { origin: Origin { program: program.to_owned(), import, author: None, quoted_author: None }, me }
+    }
+}
+
 /// Converts the messages of one chat, in their order.
+#[derive(Clone)]
 pub(super) struct Converter {
     place: Place,
     seed: [u8; 32],
@@ -45,9 +53,9 @@ impl Converter {
     ) -> Vec<(ForeignMessage, Vec<Attachment>)> {
         let is_own = message.sender.as_ref().is_some_and(|sender| Some(&sender.id) == common.me.as_ref());
         let author = message.sender.as_ref().filter(|_| !is_own).map(|sender| label(&sender.name));
-        let (text, sent) = (text(&message), millis(message.time));
+        let (text, sent) = (message.stored_text(), millis(message.time));
         let mut files = message.files.into_iter().filter(|file| file.size.is_some()).peekable();
-        let (mut rest, mut parts) = (text.as_str(), Vec::new());
+        let (mut rest, mut parts) = (text.as_deref().unwrap_or_default(), Vec::new());
         self.is_at_top &= message.kind == Kind::System;
         while parts.is_empty() || !rest.is_empty() || files.peek().is_some() {
             let piece;
@@ -59,6 +67,7 @@ impl Converter {
             // The order is that of the export, even where its times are equal or go back.
             let rank = if self.is_at_top { self.next_rank } else { sent.max(self.next_rank) };
             self.next_rank = rank.after(1);
+            let files: Vec<_> = files.by_ref().take(MAX_FILES).collect();
             let part = ForeignMessage {
                 place: self.place.clone(),
                 id: self.id(&message.key, parts.len() as u64),
@@ -68,47 +77,53 @@ impl Converter {
                 sent,
                 rank,
                 imported: Millis(0),
-                has_content: true,
-                text: (message.kind != Kind::Deleted || !text.is_empty()).then(|| piece.to_owned()),
+                source: Source::Export(Reading {
+                    files: files.len(),
+                    has_stand_in: message.has_stand_in,
+                    has_placeholder: message.kind == Kind::Omitted
+                        && message.placeholder.is_some()
+                        && parts.is_empty(),
+                    is_deleted: message.kind == Kind::Deleted,
+                }),
+                text: text.as_ref().map(|_| piece.to_owned()),
                 files: Vec::new(),
                 answers: message.reply_to.map(|key| self.id(&key, 0)),
-                edited: message.edited,
+                edited: message.edited.map(millis),
                 forwarded: message.forwarded_from.is_some(),
             };
-            parts.push((part, files.by_ref().take(MAX_FILES).collect()));
+            parts.push((part, files));
         }
         parts
     }
 
+    /// Converts a later version of a message. It has its own time as its rank, in case the export lacks the original.
+    pub(super) fn convert_edit(
+        &self,
+        common: &Common,
+        edit: Message,
+    ) -> impl Iterator<Item = ForeignMessage> + use<> {
+        let mut converter = Self { next_rank: Millis(0), is_at_top: false, ..self.clone() };
+        converter
+            .convert(common, edit)
+            .into_iter()
+            .map(|(part, _)| ForeignMessage { source: Source::EditLog, ..part })
+    }
+
+    pub(super) fn place(&self) -> &Place {
+        &self.place
+    }
+
+    /// Returns an id that a message of this chat could have.
+    pub(super) fn any_id(&self) -> MessageId {
+        MessageId::new(self.seed)
+    }
+
     /// The ids of a chat are near each other, and rise with its keys. With random ones, each message would change other pages of the
     /// indexes.
-    fn id(&self, key: &MessageKey, part: u64) -> MessageId {
+    pub(super) fn id(&self, key: &MessageKey, part: u64) -> MessageId {
         let mut id = sha256(&[&self.seed[..], &key.0, &part.to_le_bytes()].concat());
-        id[..4].copy_from_slice(&self.seed[..4]);
-        id[4..12].copy_from_slice(&key.0[..8]);
+        id[..PREFIX].copy_from_slice(&self.seed[..PREFIX]);
+        id[PREFIX..PREFIX + 8].copy_from_slice(&key.0[..8]);
         MessageId::new(id)
     }
-}
-
-/// Returns the text, with what the export lacks.
-fn text(message: &Message) -> String {
-    let mut text = message.placeholder.clone().unwrap_or_default();
-    add_line(&mut text, &message.text);
-    if let Some(name) = message.forwarded_from.as_ref().filter(|name| !name.is_empty()) {
-        add_line(&mut text, &format!("[forwarded from {name}]"));
-    }
-    for file in message.files.iter().filter(|file| file.size.is_none()) {
-        add_line(
-            &mut text,
-            &format!("[{}, not in the export]", if file.name.is_empty() { "a file" } else { &file.name }),
-        );
-    }
-    if text.is_empty() && message.kind == Kind::Omitted { ABSENT.to_owned() } else { text }
-}
-
-pub(super) fn add_line(text: &mut String, line: &str) {
-    if !text.is_empty() && !line.is_empty() {
-        text.push('\n');
-    }
-    text.push_str(line);
 }

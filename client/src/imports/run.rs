@@ -4,12 +4,13 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::io;
 use std::time::Duration;
 
-use posthouse_import::{Attachment, Record};
+use posthouse_import::{Attachment, Message, Record, add_line};
 use posthouse_runtime::task::pause;
 use posthouse_runtime::time::Instant;
-use posthouse_spec::RoomId;
+use posthouse_spec::{MessageId, RoomId};
 
-use super::convert::{Common, Converter, add_line};
+use super::convert::{Common, Converter};
+use super::earlier::StoredIds;
 use super::source::{ChatExport, refusal};
 use super::{choices, files};
 use crate::clock;
@@ -18,10 +19,12 @@ use crate::error::ClientError;
 use crate::error::history::HistoryError;
 use crate::files::kept::delete_unused;
 use crate::files::seal::SealedFile;
-use crate::model::import::{ImportOutcome, ImportProgress, Origin};
+use crate::model::import::{ImportOutcome, ImportProgress};
 use crate::vault::account::{import_parts, records};
 use crate::vault::files::blobs;
-use crate::vault::messages::imported::{self, ForeignMessage, ImportRecord, Place};
+use crate::vault::messages::imported::{self, ForeignMessage, ImportRecord, Place, Source};
+use crate::vault::messages::imported_chats;
+use crate::vault::messages::reimported::Change;
 use crate::vault::rooms::chat_log;
 
 /// Time after which a batch is stored, however few messages it has.
@@ -43,18 +46,32 @@ pub(crate) async fn import(
     // Otherwise messages would count as known, and be deleted afterwards.
     remove_pending(context).await?;
     let mut run = Run::begin(context, export, chosen, me, total).await?;
+    if let Some(chat) = chats.values().next() {
+        run.stored_ids = StoredIds::find(context, export, chat).await?;
+        run.retracted
+            .extend(run.stored_ids.iter().flat_map(|ids| &ids.fragments).map(|id| (chat.place().id(), *id)));
+    }
     while let Some(batch) = batches.next().await.map_err(|error| interrupted(export, error))? {
         for record in batch {
-            let Record::Message(message) = record else { continue };
-            let Some(chat) = chats.get_mut(&message.chat) else { continue };
-            for (message, files) in chat.convert(&run.common, message) {
-                run.add(message, files).await?;
+            match record {
+                Record::Message(message) if let Some(chat) = chats.get_mut(&message.chat) => {
+                    run.add_message(chat, message).await?
+                }
+                Record::Edit(edit) if let Some(chat) = chats.get(&edit.chat) => {
+                    run.batch.extend(chat.convert_edit(&run.common, edit).map(|part| (part, Vec::new())));
+                }
+                Record::NoMessage { chat, key } if let Some(chat) = chats.get(&chat) => {
+                    run.retracted.push((chat.place().id(), chat.id(&key, 0)))
+                }
+                _ => {}
             }
-            run.progress.done += 1;
         }
         run.store(false).await?;
     }
     run.store(true).await?;
+    if run.outcome.corrected > 0 {
+        delete_unused(&context.vault).await?;
+    }
     Ok(std::mem::take(&mut run.outcome))
 }
 
@@ -77,6 +94,9 @@ struct Run<'a> {
     /// The choices that are not stored yet.
     chosen: Vec<(RoomId, String)>,
     batch: Vec<(ForeignMessage, Vec<SealedFile>)>,
+    /// What is to be deleted with the batch, each with its conversation.
+    retracted: Vec<([u8; 32], MessageId)>,
+    stored_ids: Option<StoredIds>,
     batch_began: Instant,
     /// The conversations that have got messages.
     changed: BTreeSet<[u8; 32]>,
@@ -111,9 +131,11 @@ impl<'a> Run<'a> {
                 time: now,
                 complete: false,
             },
-            common: Common { origin: Origin { program, import, author: None, quoted_author: None }, me },
+            common: Common::new(&program, import, me),
             chosen,
             batch: Vec::new(),
+            retracted: Vec::new(),
+            stored_ids: None,
             batch_began: Instant::now(),
             changed: BTreeSet::new(),
             progress,
@@ -121,9 +143,27 @@ impl<'a> Run<'a> {
         })
     }
 
+    async fn add_message(&mut self, chat: &mut Converter, mut message: Message) -> Result<(), ClientError> {
+        if let Some(answered) =
+            message.reply_to.filter(|_| message.answered.is_some()).map(|key| chat.id(&key, 0))
+            && (self.batch.iter().any(|(earlier, _)| earlier.id == answered)
+                || imported_chats::has(self.context.vault.read().await?.db()?, &answered)?)
+        {
+            message.answered = None;
+        }
+        for (mut part, files) in chat.convert(&self.common, message) {
+            if let Some(stored_ids) = &mut self.stored_ids {
+                part.id = stored_ids.next(self.context, part.id).await?;
+            }
+            self.add(part, files).await?;
+        }
+        self.progress.done += 1;
+        Ok(())
+    }
+
     async fn add(&mut self, mut message: ForeignMessage, files: Vec<Attachment>) -> Result<(), ClientError> {
         let (count, mut all) = (files.len(), Vec::new());
-        if count > 0 && imported::is_new(self.context.vault.read().await?.db()?, &message, count)? {
+        if count > 0 && imported::needs_files(self.context.vault.read().await?.db()?, &message, count)? {
             for file in files {
                 if let Some((stored, sealed)) =
                     files::encrypt(self.context, self.export.export.clone(), file.clone(), count).await?
@@ -157,11 +197,18 @@ impl<'a> Run<'a> {
             pause().await;
             message.imported = self.context.signals.correct_time(now);
             let Some(stored) = imported::store(db, owner, &message)? else {
-                self.outcome.known += 1;
+                self.outcome.known += u64::from(message.source != Source::EditLog);
                 continue;
             };
-            self.outcome.added += 1;
-            has_own |= !stored.was_here;
+            match stored.change {
+                Change::Added | Change::Completed => self.outcome.added += 1,
+                // The message has been counted, if this import has brought it.
+                Change::Corrected => {
+                    self.outcome.corrected +=
+                        u64::from(message.source != Source::EditLog || stored.import != *import)
+                }
+            }
+            has_own |= stored.change == Change::Added;
             changed.insert(message.place.id());
             if is_shared {
                 import_parts::queue(db, stored.local)?;
@@ -171,12 +218,18 @@ impl<'a> Run<'a> {
                 kept.push(file.written);
             }
         }
+        for (chat, id) in self.retracted.drain(..) {
+            if imported::retract(db, &id, now)? {
+                self.outcome.corrected += 1;
+                changed.insert(chat);
+            }
+        }
         self.changed.extend(&changed);
         for chat in if is_last { &self.changed } else { &changed } {
             records::clear(db, &format!("removed/{}", hex::encode(chat)), now)?;
             chat_log::note_import(db, chat, is_last)?;
         }
-        // An import that only completes messages is not listed: its removal would delete nothing.
+        // An import that only completes or corrects messages is not listed: its removal would delete nothing.
         if self.outcome.import.as_ref().map_or(has_own, |_| is_last) {
             self.record.complete = is_last;
             imported::set_record(db, import, &self.record, now)?;

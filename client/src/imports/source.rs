@@ -11,7 +11,8 @@ use jiff::tz::TimeZone;
 use posthouse_crypto::sha256;
 use posthouse_import::limits::MAX_NAME;
 use posthouse_import::{
-    ChatSummary, DateOrder as ReadOrder, DateReading, Export, ExportError, Options, Record, Records, Summary,
+    ChatSummary, DateOrder as ReadOrder, DateReading, Export, ExportError, Options, Record, Records, Remark,
+    Summary,
 };
 use posthouse_media::FileContent;
 use posthouse_spec::{AccountId, Millis, RoomId};
@@ -20,13 +21,13 @@ use crate::clock;
 use crate::error::ClientError;
 use crate::error::history::HistoryError;
 use crate::files::download::blocking;
-use crate::model::import::{DateChoice, DateOrder, ExportedChat, ImportPreview};
+use crate::model::import::{DateChoice, DateOrder, ExportedChat, ImportPreview, ImportRemark};
 use crate::text::printable::legible_line;
 use crate::vault::messages::imported;
 
 /// Maximum number of chats in one import, so that a preview can list them.
 const MAX_CHATS: usize = 5_000;
-/// Maximum number of authors.
+/// Maximum number of authors that a preview lists.
 const MAX_PEOPLE: usize = 20_000;
 /// Maximum length of a file that has only a byte order mark and line ends, bytes.
 const MAX_BLANK: u64 = 16;
@@ -55,10 +56,12 @@ pub struct ExportTimes {
 pub struct ChatExport {
     pub(crate) name: String,
     pub(super) export: Arc<Export>,
-    options: Options,
+    pub(super) options: Options,
     pub(crate) summary: Summary,
     /// Not empty if the user has to choose.
     readings: Vec<DateReading>,
+    /// The chats that were imported under another name, by number.
+    pub(crate) renamed: BTreeMap<usize, RoomId>,
 }
 
 impl ChatExport {
@@ -103,9 +106,10 @@ impl ChatExport {
         let mut read = Self {
             name: label(&name),
             export,
-            options: Options { dates, zone, now },
+            options: Options { dates, zone, is_zone_chosen: times.zone.is_some(), now },
             summary: Summary::default(),
             readings: Vec::new(),
+            renamed: BTreeMap::new(),
         };
         match read.summarise().await {
             Err(ExportError::AmbiguousDates(readings)) => read.readings = readings,
@@ -120,15 +124,23 @@ impl ChatExport {
             batch.into_iter().try_for_each(|record| self.summary.add(record))?;
         }
         self.summary.chats.retain(|_, chat| chat.messages > 0);
-        for (count, what, limit) in [
-            (self.summary.chats.len(), "chats", MAX_CHATS),
-            (self.summary.people.len(), "authors", MAX_PEOPLE),
-        ] {
-            if count > limit {
-                return Err(ExportError::TooMany { what, limit });
-            }
+        if self.summary.chats.len() > MAX_CHATS {
+            return Err(ExportError::TooMany { what: "chats", limit: MAX_CHATS });
         }
+        self.shorten_people();
         Ok(())
+    }
+
+    /// Keeps the owner and the most active authors. The list only serves to ask who the user is.
+    fn shorten_people(&mut self) {
+        let Summary { people, owner, .. } = &mut self.summary;
+        let unlisted = people.len().saturating_sub(MAX_PEOPLE);
+        if unlisted > 0 {
+            let mut all: Vec<_> = std::mem::take(people).into_iter().collect();
+            all.sort_by_key(|(id, author)| (Some(id) == owner.as_ref(), author.messages));
+            people.extend(all.into_iter().skip(unlisted));
+            self.summary.note(Remark::UnlistedAuthor, unlisted as u64);
+        }
     }
 
     pub(super) async fn batches(&self) -> Result<Batches, ExportError> {
@@ -149,18 +161,15 @@ impl ChatExport {
             let known_by = chat
                 .id
                 .clone()
+                .or_else(|| chat.folder.clone())
                 .or_else(|| chat.name.clone())
                 .or(first_key.map(|key| hex::encode(key.0)))
                 .unwrap_or_default();
             // Two groups may have one name.
             let count = counts.entry(known_by.clone()).or_default();
             *count += 1;
-            (
-                *number,
-                imported::read_only_room(sha256(
-                    format!("{own} {} {count} {known_by}", self.program()).as_bytes(),
-                )),
-            )
+            let hash = sha256(format!("{own} {} {count} {known_by}", self.program()).as_bytes());
+            (*number, self.renamed.get(number).copied().unwrap_or(imported::read_only_room(hash)))
         };
         self.summary.chats.iter().map(room).collect()
     }
@@ -186,14 +195,25 @@ impl ChatExport {
             proposed: None,
             is_here: false,
         };
+        let remark = |(remark, count): (&Remark, &u64)| ImportRemark {
+            code: remark.code().to_owned(),
+            description: remark.description().to_owned(),
+            count: *count,
+        };
         ImportPreview {
             program: self.program().to_owned(),
             dates: ORDERS.into_iter().filter_map(choice).collect(),
             chats: (1..).zip(self.summary.chats.values()).map(chat).collect(),
-            people: self.summary.people.iter().map(|(id, name)| (id.clone(), label(name))).collect(),
+            people: self
+                .summary
+                .people
+                .iter()
+                .map(|(id, author)| (id.clone(), label(&author.name)))
+                .collect(),
             me: self.summary.owner.clone(),
             problems: self.summary.problems,
             first_problems: self.summary.first_problems.iter().map(ToString::to_string).collect(),
+            remarks: self.summary.remarks.iter().map(remark).collect(),
         }
     }
 }
@@ -208,7 +228,7 @@ impl Batches {
             let (mut batch, mut bytes) = (Vec::new(), 0);
             while batch.len() < BATCH && bytes < BATCH_BYTES {
                 let Some(record) = records.next().transpose()? else { return Ok((batch, None)) };
-                if let Record::Message(message) = &record {
+                if let Record::Message(message) | Record::Edit(message) = &record {
                     bytes += message.text.len();
                 }
                 batch.push(record);

@@ -51,7 +51,7 @@ pub struct ImportPreview {
     pub dates: Vec<DateChoice>,
     /// The chats that have messages.
     pub chats: Vec<ExportedChat>,
-    /// The names of the authors, by their ids in the export.
+    /// The names of the authors, by their ids in the export. Of more than 20,000, only the most active are listed.
     pub people: BTreeMap<String, String>,
     /// The id of the user, if the export specifies it.
     pub me: Option<String>,
@@ -59,6 +59,21 @@ pub struct ImportPreview {
     pub problems: u64,
     /// Descriptions of the first few problems.
     pub first_problems: Vec<String>,
+    /// What an import leaves out, or has to guess.
+    #[serde(default)]
+    pub remarks: Vec<ImportRemark>,
+}
+
+/// A kind of content that an import leaves out, or has to guess.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct ImportRemark {
+    /// A stable name, such as `reactions` or `assumed-zone`.
+    pub code: String,
+    /// What is counted, in English.
+    pub description: String,
+    /// How often it occurs in the export.
+    pub count: u64,
 }
 
 /// The order of the numbers in a date.
@@ -132,6 +147,8 @@ pub struct ImportOutcome {
     pub import: Option<String>,
     /// Number of messages that are new, or have got their files or their text.
     pub added: u64,
+    /// Number of messages of earlier imports whose text, author or time has changed.
+    pub corrected: u64,
     /// Number of messages that were here already, or that the user has deleted.
     pub known: u64,
     /// Number of files that the export has, but that cannot be read.

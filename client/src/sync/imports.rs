@@ -29,7 +29,7 @@ use crate::model::file::StoredFile;
 use crate::rooms::own_devices::clearing;
 use crate::vault::account::import_parts::{self, Part};
 use crate::vault::account::records;
-use crate::vault::messages::imported::{self, ForeignMessage};
+use crate::vault::messages::imported::{self, ForeignMessage, Source};
 use crate::vault::messages::message;
 use crate::vault::rooms::chat_log;
 
@@ -236,7 +236,7 @@ async fn download(context: &Context, file: StoredFile) -> Result<Option<Vec<Fore
         let (mut lines, mut messages) = (Lines::new(text.as_slice(), &own), Vec::new());
         while let Some(line) = lines.next().ok()? {
             match line {
-                Ok(message) => messages.extend(ForeignMessage::of_export(&message)),
+                Ok(message) => messages.extend(ForeignMessage::of_export(&message, Source::OtherDevice)),
                 Err(bad) => {
                     tracing::warn!(line = bad.number, "an imported message of another device is invalid")
                 }

@@ -10,6 +10,7 @@
 extern crate self as posthouse_crypto;
 
 mod backup;
+mod imports;
 mod wire;
 
 #[path = "../../../client/src/vault"]
@@ -40,7 +41,12 @@ static TARGET: LazyLock<Target> =
         "sound" => Target { seeds: media::sounds, run: media::run_sound },
         "backup" => Target { seeds: backup::seeds, run: backup::run },
         "turn" => Target { seeds: turn::seeds, run: turn::run },
-        other => panic!("there is no target `{other}`: use wire, pictures, video, sound, backup or turn"),
+        "whatsapp" => Target { seeds: || imports::seeds("wa-"), run: imports::run_whatsapp },
+        "telegram" => Target { seeds: || imports::seeds("telegram"), run: imports::run_file },
+        "signal" => Target { seeds: || imports::seeds("signal"), run: imports::run_file },
+        "element" => Target { seeds: || imports::seeds("element"), run: imports::run_file },
+        "slack" => Target { seeds: || imports::seeds("slack"), run: imports::run_slack },
+        other => panic!("there is no target `{other}`: docs/develop/testing.md lists them"),
     });
 
 libfuzzer_sys::fuzz_target!(init: write_seeds(), |input: &[u8]| (TARGET.run)(input));

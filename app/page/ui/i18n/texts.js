@@ -89,3 +89,10 @@ export function t(key, values = {}) {
     return typeof value === 'number' ? value.toLocaleString(chosen) : `\u2068${value}\u2069`;
   });
 }
+
+/**
+ * Checks whether there is a text for a key that was built from a code.
+ * @param {string} key
+ * @returns {key is Key}
+ */
+export const hasText = (key) => Object.hasOwn(en, key);

@@ -24,12 +24,22 @@ pub(super) fn retention(with: &str, days: Option<u64>, deleted: Option<u64>) -> 
     }
 }
 
-pub(super) fn imported(file: &str, added: u64, known: u64, skipped: u64, damaged: u64) -> String {
+pub(super) fn imported(
+    file: &str,
+    added: u64,
+    known: u64,
+    corrected: u64,
+    skipped: u64,
+    damaged: u64,
+) -> String {
     let mut text = format!(
         "{} imported from {file}, {} already present",
         counted(added, "message", "messages"),
         counted(known, "was", "were")
     );
+    if corrected > 0 {
+        text.push_str(&format!(", {} corrected", counted(corrected, "was", "were")));
+    }
     if skipped > 0 {
         text.push_str(&format!(", {} skipped", counted(skipped, "bad line", "bad lines")));
     }

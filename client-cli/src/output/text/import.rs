@@ -44,6 +44,15 @@ pub(super) fn preview(preview: &ImportPreview, style: Style) -> String {
         ));
     }
     lines.extend((preview.people.len() > MAX_PEOPLE).then(|| "     …".to_owned()));
+    if !preview.remarks.is_empty() {
+        lines.push(style.bold("Left out or guessed"));
+        lines.extend(
+            preview
+                .remarks
+                .iter()
+                .map(|remark| format!("     {}: {}", clean(&remark.description), remark.count)),
+        );
+    }
     if preview.problems > 0 {
         lines.push(style.yellow(&format!("{} not understood", counted(preview.problems, "line", "lines"))));
         lines.extend(preview.first_problems.iter().map(|problem| format!("     {}", clean(problem))));

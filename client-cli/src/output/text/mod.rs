@@ -218,11 +218,11 @@ pub(crate) fn line(line: &Line, style: Style) -> String {
             style.dim(&format!("there may be more: add {option} {}", place.unwrap_or_default()))
         }
         Line::Retention { with, days, deleted } => history::retention(with, *days, *deleted),
-        Line::Imported { file, added, known, skipped, damaged_files, import } => {
+        Line::Imported { file, added, known, corrected, skipped, damaged_files, import } => {
             let undo = import
                 .as_ref()
                 .map(|import| style.dim(&format!("\nTo undo this, run `posthouse imports remove {import}`")));
-            history::imported(&clean(file), *added, *known, *skipped, *damaged_files)
+            history::imported(&clean(file), *added, *known, *corrected, *skipped, *damaged_files)
                 + &undo.unwrap_or_default()
         }
         Line::ImportPreview(preview) => import::preview(preview, style),

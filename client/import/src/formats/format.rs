@@ -78,9 +78,9 @@ impl Format {
         Ok(match self {
             Self::WhatsApp => Box::new(WhatsApp::open(source, options, out)?),
             Self::Telegram => Box::new(Telegram::open(source, options)?),
-            Self::Signal => Box::new(Signal::open(source)?),
-            Self::Element => Box::new(Element::open(source)?),
-            Self::Slack => Box::new(Slack::open(source, out)?),
+            Self::Signal => Box::new(Signal::open(source, options)?),
+            Self::Element => Box::new(Element::open(source, options)?),
+            Self::Slack => Box::new(Slack::open(source, options, out)?),
         })
     }
 }

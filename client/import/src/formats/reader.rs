@@ -40,7 +40,22 @@ pub(super) fn time(millis: Option<i64>) -> Result<Timestamp, Cause> {
 
 /// Returns a link as text, which must show where it leads.
 pub(super) fn link(label: &str, address: &str) -> String {
-    if label.is_empty() || label == address { address.to_owned() } else { format!("{label} ({address})") }
+    if label.is_empty() { address.to_owned() } else { label.to_owned() + &link_target(label, address) }
+}
+
+/// Returns what must follow the label of a link: its address in brackets, unless the label already shows it.
+pub(super) fn link_target(label: &str, address: &str) -> String {
+    let schemes = ["", "http://", "https://", "mailto:", "tel:"];
+    let is_shown = |scheme: &&str| {
+        address
+            .strip_prefix(scheme)
+            .is_some_and(|rest| rest.trim_end_matches('/') == label.trim_end_matches('/'))
+    };
+    if schemes.iter().any(is_shown) {
+        String::new()
+    } else {
+        format!(" ({})", address.trim_start_matches("mailto:"))
+    }
 }
 
 /// Returns a poll as text. Each answer has its number of votes, if that is known.
@@ -48,19 +63,6 @@ pub(super) fn poll(question: &str, answers: impl Iterator<Item = (String, Option
     answers.fold(question.to_owned(), |text, (answer, votes)| {
         text + "\n- " + &answer + &votes.map(|votes| format!(" ({votes})")).unwrap_or_default()
     })
-}
-
-/// Describes an event by the program's name for it, such as `create_group` or `groupCall`. There are hundreds, and more with each version.
-pub(super) fn event(actor: Option<&str>, name: &str, details: Option<String>) -> String {
-    let (mut text, mut after_small) = (actor.map(|actor| format!("{actor}: ")).unwrap_or_default(), false);
-    for letter in name.chars() {
-        if after_small && letter.is_ascii_uppercase() {
-            text.push(' ');
-        }
-        text.push(if letter == '_' { ' ' } else { letter.to_ascii_lowercase() });
-        after_small = letter.is_ascii_lowercase();
-    }
-    text + &details.map(|details| format!(" ({details})")).unwrap_or_default()
 }
 
 /// Returns all strings with the key `text` in a tree of formatted blocks.

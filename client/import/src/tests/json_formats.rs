@@ -21,12 +21,12 @@ fn an_old_export_of_a_whole_telegram_account() {
             {"id": 2, "da"#).unwrap();
     assert_eq!(content.texts(), ["a", "Tea?\n- yes (2)", "geo:1.5,2.5"]);
     assert_eq!(content.problems(), [(4, Cause::Syntax), (5, Cause::Syntax), (9, Cause::CutOff)]);
-    assert_eq!(content.chat_names(), ["", "Club"]);
+    assert_eq!(content.chat_names(), ["Saved messages", "Club"]);
     assert_eq!(content.summary.chats[&0].chat.kind, Some(ChatKind::Notes));
-    assert_eq!(content.summary.people[&content.summary.owner.unwrap()], "Ann");
+    assert_eq!(content.summary.people[&content.summary.owner.unwrap()].name, "Ann");
     assert_eq!(
         (&*content.messages[0].time.to_string(), content.messages[0].edited),
-        ("2018-07-01T11:00:00Z", false)
+        ("2018-07-01T11:00:00Z", None)
     );
 }
 
@@ -74,7 +74,8 @@ fn signals_files_are_found_without_their_keys_and_an_edit_keeps_its_key() {
         export(2, 1_710_500_002_000, json!([{"dateSent": "1710500001000"}])),
     );
     let paths: Vec<_> = content.messages[0].files.iter().map(|file| file.path.as_deref()).collect();
-    assert_eq!((paths, content.texts()), (vec![Some("files/b.jpg"), None], vec!["long", "cu"]));
+    assert_eq!(paths, [Some("files/b.jpg"), None]);
+    assert_eq!(content.texts(), ["long", "cu"]);
     assert_eq!(content.chat_names(), ["+12025550143"]);
     assert_eq!(content.messages[0].key, later.messages[0].key);
     assert_eq!(
@@ -98,5 +99,5 @@ fn slacks_direct_chats_bots_and_markup() {
     ]))
     .unwrap();
     assert_eq!(content.texts(), ["@here 👍🏼 :our_logo: 1:100:2 &lt; a@a.example", "Build\nTests: passed"]);
-    assert_eq!((content.chat_names(), &*content.summary.people["U9"]), (vec!["ann, bob"], "Guest"));
+    assert_eq!((content.chat_names(), &*content.summary.people["U9"].name), (vec!["ann, bob"], "Guest"));
 }

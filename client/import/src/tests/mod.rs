@@ -1,8 +1,12 @@
 //! Tests of the public interface.
 
+mod authors;
 mod containers;
+mod events;
 mod helpers;
 mod json_formats;
 mod properties;
+mod repeats;
 mod samples;
+mod texts;
 mod whatsapp;

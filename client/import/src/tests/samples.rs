@@ -54,9 +54,13 @@ fn check(sample: &Path, export: &Export) -> Content {
         assert_eq!(time, line["time"].as_str().unwrap().trim_end_matches("+00:00"), "{line}");
         assert_eq!(format!("{:?}", message.kind).to_lowercase(), line["kind"], "{line}");
         assert_eq!((sender, file), (line["sender"].as_str(), line["attachment"].as_str()), "{line}");
-        assert_eq!((message.edited, message.reply_to), (line["edited"] == true, answered), "{line}");
+        assert_eq!(
+            (message.edited.is_some(), message.reply_to),
+            (line["edited"] == true, answered),
+            "{line}"
+        );
         assert!(
-            message.text == line["text"] || line["kind"] == "system" && line["text"] == "",
+            message.body() == line["text"] || line["kind"] == "system" && line["text"] == "",
             "{message:?}"
         );
     }

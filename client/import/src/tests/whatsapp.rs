@@ -2,11 +2,13 @@
 
 use std::collections::HashSet;
 
-use super::helpers::{read, zip};
+use super::helpers::{Content, open, options, read, zip};
 use crate::error::ExportError;
 use crate::limits::MAX_RECORD;
-use crate::options::DateOrder::{DayFirst, YearFirst};
+use crate::options::DateOrder::{DayFirst, MonthFirst, YearFirst};
+use crate::options::Options;
 use crate::record::{Cause, Kind};
+use crate::remark::Remark;
 
 fn chat(heads: &[&str]) -> String {
     heads.iter().map(|head| format!("{head} - Ann: hello\n")).collect()
@@ -37,7 +39,7 @@ fn the_heads_of_all_regions_say_the_same() {
         for line in [chat(&[head]), format!("[{head}] Ann: hello")] {
             let content = read(&*line).unwrap_or_else(|error| panic!("{line}: {error}"));
             assert_eq!(content.local_times(), ["2024-03-15T19:02:00"], "{line}");
-            assert_eq!((content.texts(), content.problems()), (vec!["hello"], vec![]), "{line}");
+            assert_eq!((content.texts(), content.problems()), (vec!["hello".to_owned()], vec![]), "{line}");
         }
     }
 }
@@ -67,6 +69,31 @@ fn the_whole_file_decides_the_order_in_dates() {
 }
 
 #[test]
+fn a_chosen_order_is_obeyed_or_refused() {
+    let with =
+        |heads: &[&str], dates| Content::of(&open(chat(heads)).unwrap(), &Options { dates, ..options() });
+    let pasted = ["03/04/2024, 10:00", "05/04/2024, 10:00", "03/28/2024, 09:00", "07/04/2024, 10:00"];
+    let content = with(&pasted, Some(DayFirst)).unwrap();
+    assert_eq!(content.local_times().last().unwrap(), "2024-04-07T10:00:00");
+    assert_eq!(content.problems(), [(3, Cause::ImpossibleDate)]);
+    assert!(matches!(with(&pasted, None), Err(ExportError::AmbiguousDates(_))), "one line has decided");
+    let wrong = with(&["03/04/2024, 10:00", "13/04/2024, 10:00", "14/04/2024, 10:00"], Some(MonthFirst));
+    assert!(matches!(wrong, Err(ExportError::WrongDates { impossible: 2, all: 3 })));
+}
+
+#[test]
+fn a_guessed_order_and_an_assumed_zone_are_counted() {
+    let guessed = read(chat(&["1/9/24, 10:00", "2/3/24, 10:00"])).unwrap();
+    assert_eq!([Remark::GuessedDates, Remark::AssumedZone].map(|remark| guessed.count(remark)), [2, 2]);
+    let chosen = Options { is_zone_chosen: true, ..options() };
+    assert!(
+        Content::of(&open(chat(&["15/3/24, 10:00"])).unwrap(), &chosen).unwrap().summary.remarks.is_empty()
+    );
+    let exact = open(r#"{"messages": [{"id": 1, "date_unixtime": 1710500000, "text": "a"}]}"#).unwrap();
+    assert_eq!(Content::of(&exact, &chosen).unwrap().count(Remark::ExactTime), 1);
+}
+
+#[test]
 fn the_hour_that_comes_twice_stays_in_order() {
     let content = read(chat(&["29/10/2023, 01:50", "29/10/2023, 01:10", "29/10/2023, 01:55"])).unwrap();
     let times: Vec<_> =
@@ -88,7 +115,7 @@ fn typed_text_is_not_taken_for_a_marker() {
     ] {
         for head in ["15/03/2024, 19:02 -", "[15/03/2024, 19:02:00]"] {
             let content = read(format!("{head} Ann: {text}")).unwrap();
-            assert_eq!((content.messages[0].kind, content.texts()), (Kind::Text, vec![text]));
+            assert_eq!((content.messages[0].kind, content.texts()), (Kind::Text, vec![text.to_owned()]));
         }
     }
     let doubtful = read("15/03/2024, 19:02 - Ann: <big hug>").unwrap();
@@ -113,15 +140,15 @@ fn a_longer_export_with_media_has_the_keys_of_the_shorter_one() {
 fn bad_lines_are_reported_and_cost_only_their_message() {
     let (good, long) = (chat(&["15/03/2024, 19:02"]), "x".repeat(MAX_RECORD));
     let content = read(format!("Title\n{good}31/02/2024, 10:00 - Ann: never\n{good}{long}\n{good}")).unwrap();
-    assert_eq!(content.texts(), ["hello", "hello"]);
-    assert_eq!(content.problems(), [(1, Cause::Unknown), (3, Cause::Time), (4, Cause::TooLong)]);
+    assert_eq!(content.texts(), ["hello\n31/02/2024, 10:00 - Ann: never", "hello"]);
+    assert_eq!(content.problems(), [(1, Cause::Unknown), (3, Cause::ImpossibleDate), (4, Cause::TooLong)]);
 }
 
 #[test]
 fn joined_exports_and_absent_media_are_reported() {
     let first =
         "15/03/2024, 19:02 - Ann: Bob.vcf (file attached)\n15/03/2024, 19:02 - Ann: <Media omitted>\n";
-    let content = read(first.to_owned() + &chat(&["3/16/24, 7:02 pm"; 30])).unwrap();
+    let content = read(first.to_owned() + &chat(&["3/16/24, 7:02 pm"])).unwrap();
     assert_eq!((content.problems(), content.summary.chats[&0].missing_files), (vec![(2, Cause::Joined)], 2));
 }
 

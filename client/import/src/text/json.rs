@@ -6,7 +6,7 @@ use serde_json::Value;
 
 use super::lines::{Part, TextFile};
 use crate::files::Entry;
-use crate::record::{Cause, Record, short_name};
+use crate::record::{Cause, Problem, short_name};
 
 /// What comes next in a file. A path has `/key` for each object and `/*` for each array around a value.
 pub(crate) enum Item {
@@ -15,7 +15,7 @@ pub(crate) enum Item {
     /// The end of an object or array that was divided, with its path. It comes also if the file is cut off.
     End(String),
     /// The report of something that cannot be divided.
-    Broken(Record),
+    Broken(Problem),
 }
 
 /// An object or array that is being divided.
@@ -67,7 +67,7 @@ impl JsonFile {
             }
             return Ok(Some(match self.value()? {
                 (part, true) if brackets.is_none() => Item::Value(path, part),
-                (part, true) if closer.is_some() => Item::Broken(part.problem(Cause::Unknown)),
+                (part, true) if closer.is_some() => Item::Broken(part.as_problem(Cause::Unknown)),
                 (part, _) => self.give_up(&part),
             }));
         }
@@ -75,7 +75,7 @@ impl JsonFile {
 
     fn give_up(&mut self, part: &Part) -> Item {
         self.is_broken = true;
-        Item::Broken(part.problem(Cause::CutOff))
+        Item::Broken(part.as_problem(Cause::CutOff))
     }
 
     /// Skips white space and a separator, and returns the next byte.

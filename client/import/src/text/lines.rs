@@ -18,11 +18,26 @@ const BUFFER: usize = 64 * 1024;
 /// # Errors
 /// Reading fails.
 pub fn read_line(from: &mut impl BufRead, limit: usize) -> io::Result<Option<Vec<u8>>> {
+    Ok(read_line_and_end(from, limit)?.map(|(line, _)| line))
+}
+
+/// How a line ends.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum LineEnd {
+    CrLf,
+    /// With LF or CR alone.
+    Single,
+}
+
+fn read_line_and_end(
+    from: &mut impl BufRead,
+    limit: usize,
+) -> io::Result<Option<(Vec<u8>, Option<LineEnd>)>> {
     let mut line = Vec::new();
     loop {
         let buffer = from.fill_buf()?;
         if buffer.is_empty() {
-            return Ok((!line.is_empty()).then_some(line));
+            return Ok((!line.is_empty()).then_some((line, None)));
         }
         let length = buffer.iter().position(|byte| matches!(byte, b'\n' | b'\r')).unwrap_or(buffer.len());
         let end = buffer.get(length).copied();
@@ -30,9 +45,10 @@ pub fn read_line(from: &mut impl BufRead, limit: usize) -> io::Result<Option<Vec
         from.consume(length + usize::from(end.is_some()));
         if end == Some(b'\r') && from.fill_buf()?.first() == Some(&b'\n') {
             from.consume(1);
+            return Ok(Some((line, Some(LineEnd::CrLf))));
         }
         if end.is_some() {
-            return Ok(Some(line));
+            return Ok(Some((line, Some(LineEnd::Single))));
         }
     }
 }
@@ -63,12 +79,11 @@ impl Part {
     }
 
     pub(crate) fn problem(&self, cause: Cause) -> Record {
-        Record::Problem(Problem {
-            file: self.file.to_string(),
-            line: self.line,
-            cause,
-            excerpt: excerpt(&self.bytes),
-        })
+        Record::Problem(self.as_problem(cause))
+    }
+
+    pub(super) fn as_problem(&self, cause: Cause) -> Problem {
+        Problem { file: self.file.to_string(), line: self.line, cause, excerpt: excerpt(&self.bytes) }
     }
 }
 
@@ -78,6 +93,8 @@ pub(crate) struct TextFile {
     pub(super) from: Box<dyn BufRead + Send>,
     /// The number of the current line.
     pub(super) line: u64,
+    /// The end of the last line that had one.
+    pub(crate) last_end: Option<LineEnd>,
 }
 
 impl TextFile {
@@ -87,6 +104,7 @@ impl TextFile {
             path: file.path.as_str().into(),
             from: Box::new(BufReader::new(Utf8Reader::new(bytes)?)),
             line: 1,
+            last_end: None,
         })
     }
 
@@ -98,9 +116,10 @@ impl TextFile {
     }
 
     pub(crate) fn next_line(&mut self) -> io::Result<Option<Part>> {
-        let line = read_line(&mut self.from, MAX_RECORD)?.map(|bytes| Part { bytes, ..self.here() });
-        self.line += 1;
-        Ok(line)
+        let Some((bytes, end)) = read_line_and_end(&mut self.from, MAX_RECORD)? else { return Ok(None) };
+        let line = Part { bytes, ..self.here() };
+        (self.line, self.last_end) = (self.line + 1, end.or(self.last_end));
+        Ok(Some(line))
     }
 
     /// Returns an empty part at the current position.

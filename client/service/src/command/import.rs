@@ -36,8 +36,8 @@ pub enum ImportCommand {
         after_help = "Examples:\n  posthouse import WhatsApp-Chat.zip\n  posthouse import chat.txt --me Alice --dates day-first --into bob --yes\n  \
 posthouse import letters.jsonl --skip-bad\n\n\
 For an export from another messenger, the command first shows a summary and asks a few questions. Imported messages are \
-marked as imported, because a file does not prove who wrote them. They are not sent to anyone else. Importing the same file \
-again changes nothing. To undo an import, use `imports remove`."
+marked as imported, because a file does not prove who wrote them. They are not sent to anyone else. Importing a chat \
+again adds what is new and corrects what has changed. To undo an import, use `imports remove`."
     )]
     #[schema(title = "imported")]
     Import {
@@ -163,6 +163,7 @@ impl ImportCommand {
                         file,
                         added,
                         known,
+                        corrected: done.corrected,
                         skipped,
                         damaged_files: done.damaged_files,
                         import: done.import,
@@ -310,7 +311,15 @@ async fn own_export(
     }
     let (file, added, known) = (file.display().to_string(), done.added, done.known);
     output
-        .line(Line::Imported { file, added, known, skipped: done.skipped, damaged_files: 0, import: None })
+        .line(Line::Imported {
+            file,
+            added,
+            known,
+            corrected: 0,
+            skipped: done.skipped,
+            damaged_files: 0,
+            import: None,
+        })
         .await
 }
 

@@ -382,6 +382,9 @@ pub enum Line {
         added: u64,
         /// Number of messages that the vault already had.
         known: u64,
+        /// Number of messages of earlier imports whose text, author or time has changed.
+        #[serde(default)]
+        corrected: u64,
         /// Number of invalid lines that were skipped.
         skipped: u64,
         /// Number of files that were skipped because they are damaged in the export.

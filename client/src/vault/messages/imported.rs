@@ -8,7 +8,8 @@ use posthouse_spec::{AccountId, Alias, MessageId, Millis, RoomId};
 use rusqlite::{Connection, Row, params};
 use serde::{Deserialize, Serialize};
 
-use super::{imports, order, search_forms};
+use super::reimported::{Change, Earlier};
+use super::{actions, imports, order, search_forms};
 use crate::error::VaultError;
 use crate::model::body::Details;
 use crate::model::file::StoredFile;
@@ -24,8 +25,6 @@ use crate::vault::db::sql::{Sql as _, first};
 
 /// The end of the id of a chat that exists only as an import.
 const READ_ONLY: &[u8; 8] = b"imported";
-/// The text of a message of which the export has nothing, such as one that Element could not decrypt.
-pub(crate) const ABSENT: &str = "[not in the export]";
 /// Number of messages that one transaction removes.
 const REMOVED_AT_ONCE: u32 = 500;
 
@@ -39,7 +38,7 @@ pub(crate) struct ImportRecord {
 }
 
 /// The chat of a message.
-#[derive(Debug, Clone, Default)]
+#[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub(crate) struct Place {
     pub(crate) room: Option<RoomId>,
     pub(crate) peer: Option<AccountId>,
@@ -53,6 +52,11 @@ impl Place {
     pub(crate) fn id(&self) -> [u8; 32] {
         self.peer.map(|peer| *peer.as_bytes()).or(self.room.map(|room| *room.as_bytes())).unwrap_or_default()
     }
+
+    /// Returns its room, if the chat exists only as an import.
+    pub(crate) fn read_only_room(&self) -> Option<RoomId> {
+        self.room.filter(|room| room.as_bytes().ends_with(READ_ONLY))
+    }
 }
 
 /// Returns the id of a chat that exists only as an import.
@@ -61,7 +65,33 @@ pub(crate) fn read_only_room(mut hash: [u8; 32]) -> RoomId {
     RoomId::new(hash)
 }
 
-#[derive(Debug, Clone)]
+/// Where a message comes from.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Source {
+    /// The export of another program.
+    Export(Reading),
+    /// A record of an edit in such an export. It has only the text.
+    EditLog,
+    /// Another device of the account.
+    OtherDevice,
+    /// A file that `export` has written, which may be older than a correction.
+    OwnExport,
+}
+
+/// What the reader of an export knows about a message, beyond what is stored.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
+pub(crate) struct Reading {
+    /// Number of files that the export has for it. Those that are here already are not encrypted again.
+    pub(crate) files: usize,
+    /// Whether the export lacks the name of its author, or of someone in its event.
+    pub(crate) has_stand_in: bool,
+    /// Whether its first line is the other program's note that a file was left out.
+    pub(crate) has_placeholder: bool,
+    /// Whether its text is the other program's note that it was deleted.
+    pub(crate) is_deleted: bool,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct ForeignMessage {
     pub(crate) place: Place,
     pub(crate) id: MessageId,
@@ -74,16 +104,15 @@ pub(crate) struct ForeignMessage {
     /// `None` if it was deleted.
     pub(crate) text: Option<String>,
     pub(crate) files: Vec<StoredFile>,
-    /// Whether the content of the files comes with it.
-    pub(crate) has_content: bool,
+    pub(crate) source: Source,
     pub(crate) answers: Option<MessageId>,
-    pub(crate) edited: bool,
+    pub(crate) edited: Option<Millis>,
     pub(crate) forwarded: bool,
 }
 
 impl ForeignMessage {
     /// Converts a line of an own export, if it is such a message.
-    pub(crate) fn of_export(message: &Message) -> Option<Self> {
+    pub(crate) fn of_export(message: &Message, source: Source) -> Option<Self> {
         let origin = Origin { quoted_author: None, ..message.origin.clone()? };
         let (text, files) = imports::text_and_files(message);
         Some(Self {
@@ -102,108 +131,115 @@ impl ForeignMessage {
             imported: message.received.unwrap_or_default(),
             text,
             files,
-            has_content: false,
+            source,
             answers: message.answers.as_ref().map(|quote| quote.id),
-            edited: message.edited.is_some(),
+            edited: message.edited,
             forwarded: message.forwarded,
         })
     }
 }
 
-/// Checks that the user has not deleted a message, and that it is not here with its text and as many files. If their content comes
-/// with it, only files count that are on this device: the one that had them may be lost.
-pub(crate) fn is_new(db: &Connection, message: &ForeignMessage, files: usize) -> Result<bool, VaultError> {
+/// Checks whether the user has deleted a message, or a message of Posthouse has its id.
+fn is_unwanted(db: &Connection, id: &MessageId) -> Result<bool, VaultError> {
     db.one(
-        "SELECT NOT EXISTS (SELECT 1 FROM records WHERE name = 'hidden/' || lower(hex(?1)) AND value IS NOT NULL)
-         AND NOT EXISTS (SELECT 1 FROM messages WHERE id = ?1 AND (rank = 1 << 62 OR kind <> 'control'
-             AND (text IS NOT ?4 OR text IS ?5)
-             AND ?2 <= (SELECT count(*) FROM file_references f
-                 WHERE f.local = messages.local AND (NOT ?3 OR EXISTS (SELECT 1 FROM blobs b WHERE b.blob = f.blob)))))",
-        params![message.id.as_bytes(), int(files as u64), message.has_content, ABSENT, &message.text],
+        "SELECT EXISTS (SELECT 1 FROM records WHERE name = 'hidden/' || lower(hex(?1)) AND value IS NOT NULL)
+         OR EXISTS (SELECT 1 FROM messages WHERE id = ?1 AND +rank = 1 << 62)",
+        params![id.as_bytes()],
         first,
     )
+}
+
+/// Checks whether [`store`] would take so many files for a message.
+pub(crate) fn needs_files(
+    db: &Connection,
+    message: &ForeignMessage,
+    files: usize,
+) -> Result<bool, VaultError> {
+    Ok(!is_unwanted(db, &message.id)?
+        && Earlier::find(db, message)?.is_none_or(|earlier| earlier.lacks_files(message.source, files)))
 }
 
 /// The result of [`store`].
 pub(crate) struct Stored {
     pub(crate) local: u64,
-    /// Whether it has only got what an earlier import lacked.
-    pub(crate) was_here: bool,
+    pub(crate) change: Change,
+    /// The import to which it belongs.
+    pub(crate) import: String,
 }
 
-/// Returns a stored text without the lines that stand for missing files: our notes at its end, or else the other program's in its
-/// first line.
-fn caption(text: &str, has_files: bool) -> String {
-    let is_note = |line: &str| line.starts_with('[') && line.ends_with(" in the export]");
-    let has_placeholder = !has_files && !text.lines().any(is_note);
-    text.lines().skip(has_placeholder.into()).filter(|line| !is_note(line)).collect::<Vec<_>>().join("\n")
-}
-
-/// Stores a message if it [is new](is_new). One that is only completed keeps its place and author, and stays with its first import.
+/// Stores a message, or what it adds to its stored version or corrects in it. Returns `None` if nothing changes.
 pub(crate) fn store(
     db: &Connection,
     owner: &Owner,
     message: &ForeignMessage,
 ) -> Result<Option<Stored>, VaultError> {
-    if !is_new(db, message, message.files.len())? {
+    if is_unwanted(db, &message.id)? {
+        // The next export may find a deleted message only by its time, so that follows the times around it.
+        db.run(
+            "UPDATE messages SET sent = ?2 WHERE id = ?1 AND kind = 'control' AND account IS NULL AND +rank < 1 << 62 AND sent <> ?2",
+            params![message.id.as_bytes(), int(message.sent.0)],
+        )?;
         return Ok(None);
     }
-    let (id, place) = (message.id.as_bytes().as_slice(), &message.place);
-    let (mut origin, mut is_own, mut rank, mut text, mut was_here) =
-        (message.origin.clone(), message.is_own, message.rank, message.text.clone(), false);
-    let read = |row: &Row<'_>| {
-        Ok((
-            json(row, "details")?,
-            number(row, "rank")?,
-            row.get("outgoing")?,
-            row.get::<_, Option<String>>("text")?,
-        ))
+    let merged = match Earlier::find(db, message)?.map(|earlier| earlier.merge(message)) {
+        Some(None) => return Ok(None),
+        merged => merged.flatten(),
     };
-    let stored =
-        db.optional("SELECT details, outgoing, rank, text FROM messages WHERE id = ?", params![id], read)?;
-    if let Some((details, stored_rank, is_outgoing, stored_text)) = stored {
-        if let Some(Details { origin: Some(first), files, .. }) = details {
-            (origin, rank, was_here) = (first, Millis(stored_rank), true);
-            is_own = is_outgoing;
-            // An iPhone leaves out most captions when it exports the media.
-            if let (Some(""), Some(earlier)) = (text.as_deref(), stored_text) {
-                text = Some(caption(&earlier, !files.is_empty()));
-            }
-        }
-        db.run("DELETE FROM messages WHERE id = ?", params![id])?;
-    }
-    if let Some(room) = place.room.filter(|room| room.as_bytes().ends_with(READ_ONLY)) {
-        create_room(db, owner, &room, message)?;
+    let (message, change) =
+        merged.as_ref().map_or((message, Change::Added), |(merged, change)| (merged, *change));
+    // A new local number puts the message at the end of what the other devices are to get.
+    db.run("DELETE FROM messages WHERE id = ?", params![message.id.as_bytes()])?;
+    Ok(insert(db, owner, message)?.map(|local| Stored {
+        local,
+        change,
+        import: message.origin.import.clone(),
+    }))
+}
+
+/// Deletes something that an earlier version of Posthouse has taken for a message, on all devices. Returns whether it was here.
+pub(crate) fn retract(db: &Connection, id: &MessageId, now: Millis) -> Result<bool, VaultError> {
+    let query = "SELECT local FROM messages WHERE id = ? AND details -> 'origin' IS NOT NULL";
+    let Some(local) = db.optional(query, params![id.as_bytes()], |row| number(row, "local"))? else {
+        return Ok(false);
+    };
+    actions::hide(db, local)?;
+    records::set(db, &format!("hidden/{id}"), Some("true".to_owned()), now)?;
+    Ok(true)
+}
+
+fn insert(db: &Connection, owner: &Owner, message: &ForeignMessage) -> Result<Option<u64>, VaultError> {
+    let (id, place) = (message.id.as_bytes().as_slice(), &message.place);
+    if let Some(room) = place.read_only_room() {
+        put_room(db, owner, &room, message)?;
     }
     let details = Details {
         forwarded: message.forwarded,
         files: message.files.clone(),
-        origin: Some(origin),
+        origin: Some(message.origin.clone()),
         ..Details::default()
     };
-    let inserted = db.insert(
+    db.insert(
         "INSERT INTO messages (room, peer, to_alias, id, outgoing, sent, received, text, rank, moment,
              kind, about, details, edited, deleted, state)
          VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10, ?11, ?12, ?13,
-             iif(?14, ?6, NULL), iif(?8 IS NULL, ?6, NULL), iif(?5, 'accepted', 'received'))",
+             ?14, iif(?8 IS NULL, ?6, NULL), iif(?5, 'accepted', 'received'))",
         params![
             place.room.as_ref().map(|room| room.as_bytes().as_slice()),
             place.peer.as_ref().map(|peer| peer.as_bytes().as_slice()),
             place.alias.as_ref().map(ToString::to_string),
             id,
-            is_own,
+            message.is_own,
             int(message.sent.0),
             int(message.imported.0),
-            &text,
-            int(rank.0),
-            order::of_imported(rank, 0),
+            &message.text,
+            int(message.rank.0),
+            order::of_imported(message.rank, 0),
             message.kind.name(),
             message.answers.as_ref().map(|id| id.as_bytes().as_slice()),
             json_column(&details)?,
-            message.edited,
+            message.edited.map(|edited| int(edited.0)),
         ],
-    )?;
-    Ok(inserted.map(|local| Stored { local, was_here }))
+    )
 }
 
 /// Of two devices that have imported one message at the same time, the import with the lower id gets it. So all remove the same.
@@ -216,15 +252,12 @@ pub(crate) fn settle_import(db: &Connection, message: &ForeignMessage) -> Result
     Ok(())
 }
 
-/// Creates a group that is over, unless it exists. So lists, backups and earlier versions need no other kind of chat.
-fn create_room(
-    db: &Connection,
-    owner: &Owner,
-    room: &RoomId,
-    first: &ForeignMessage,
-) -> Result<(), VaultError> {
+/// Creates a group that is over, or gives it its latest name. So lists, backups and earlier versions need no other kind of chat.
+fn put_room(db: &Connection, owner: &Owner, room: &RoomId, first: &ForeignMessage) -> Result<(), VaultError> {
     let room = room.as_bytes().as_slice();
     if db.exists("SELECT 1 FROM rooms WHERE room = ?", params![room])? {
+        let name = first.place.name.as_ref().filter(|_| first.source != Source::OwnExport);
+        db.run("UPDATE room_infos SET name = ?2 WHERE room = ?1 AND name <> ?2", params![room, name])?;
         return Ok(());
     }
     db.run(

@@ -150,7 +150,7 @@ async fn an_import_stands_above_its_chat_and_reaches_nobody_else() -> Result<()>
     until_texts(&bob, ALICE, &["today"]).await?;
 
     alice.ok(&["delete", "--here", &all[0]["local"].to_string()]).await?;
-    let again = import(&alice, &summer, &[]).await?;
+    let again = import(&alice, &summer, &["--zone", "Asia/Tokyo"]).await?;
     ensure!(again["added"] == 0 && again["import"].is_null(), "{again}");
     remove(&alice, &second).await?;
     until_texts(&alice, BOB, &["ok", "zinnias", "late", "today"]).await?;

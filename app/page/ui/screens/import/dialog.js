@@ -54,10 +54,12 @@ export async function openImport(files) {
     if (!answers) return;
     hasBegun = true;
     for (const open of document.querySelectorAll('dialog')) open.close();
-    const {added, known, damaged_files: damaged} = await transfer(call('desktop.import', {upload: id, ...answers}));
+    const done = await transfer(call('desktop.import', {upload: id, ...answers}));
+    const {added, known, corrected, damaged_files: damaged} = done;
     const parts = [
       t('import.done', {n: added}),
       known && t('import.known', {n: known}),
+      corrected && t('import.corrected', {n: corrected}),
       damaged && t('import.damaged', {n: damaged}),
     ];
     toast(parts.filter(Boolean).join(' '));

@@ -1,9 +1,9 @@
 /** What an export contains, with the questions who the user is and where its chats continue. */
 
-/** @import {ExportedChat, ImportPreview} from '#api' */
+/** @import {ExportedChat, ImportPreview, ImportRemark} from '#api' */
 
 import {formatDate, formatSize, isSameDay} from '../../i18n/format.js';
-import {t} from '../../i18n/texts.js';
+import {hasText, t} from '../../i18n/texts.js';
 import {append, h} from '../../lib/dom.js';
 import {chats} from '../../state/account.js';
 import {nameText} from '../../state/names.js';
@@ -34,6 +34,7 @@ export function previewForm(preview, answer, cancel) {
   ]);
   if (preview.me) me.value = Object.hasOwn(preview.people, preview.me) ? preview.me : 'nobody';
   const rows = preview.chats.map((chat) => ({chat, select: placeSelect(chat, preview.chats.length)}));
+  const remarks = preview.remarks ?? [];
   const submit = () => {
     const wanted = rows.filter(({select}) => select.value !== SKIP);
     if (wanted.length === 0) return cancel();
@@ -47,6 +48,13 @@ export function previewForm(preview, answer, cancel) {
     h('p', {}, t('import.found', {n: rows.length, program: preview.program})),
     field(t('import.me'), me, t('import.people', {n: people.length})),
     rows.map(({chat, select}) => field(chat.name ?? preview.program, select, factsOf(chat))),
+    remarks.length > 0 &&
+      h(
+        'details',
+        {},
+        h('summary', {}, t('import.remarks')),
+        remarks.map((remark) => h('p.quiet', {}, remarkText(remark))),
+      ),
     preview.problems > 0 &&
       h(
         'details',
@@ -84,6 +92,12 @@ function placeSelect({into, proposed, is_here: isHere}, count) {
   else select.addEventListener('focus', addOthers, {once: true});
   select.value = chosen;
   return select;
+}
+
+/** @param {ImportRemark} remark */
+function remarkText({code, description, count}) {
+  const key = `import.remark.${code}`;
+  return hasText(key) ? t(key, {n: count}) : `${description}: ${count}`;
 }
 
 /** @param {ExportedChat} chat */

@@ -1,13 +1,19 @@
 //! What follows the head of a message.
 
+use super::authors::Authors;
 use super::head::is_mark;
-use super::words::{says_deleted, says_edited};
+use super::words::{says_call, says_deleted, says_edited};
+use crate::event::Event;
 use crate::files::Files;
 use crate::record::{Kind, Message, Person};
+use crate::remark::Remark;
+use crate::styled::StyledText;
 
 /// iOS puts one of these before words of its own.
 const OWN_WORDS: [char; 2] = ['\u{200e}', '\u{200f}'];
 const MAP: &str = "https://maps.google.com/?q=";
+/// Minimum number of words in the notice with which an iPhone begins a chat.
+const NOTICE_WORDS: usize = 6;
 
 /// The text of a message, and what helps to understand it.
 pub(super) struct Body<'a> {
@@ -16,6 +22,9 @@ pub(super) struct Body<'a> {
     pub(super) is_of_ios: bool,
     /// Whether a mark is before the head. iOS does that for media.
     pub(super) is_marked: bool,
+    /// Whether it is the first of its file, which on an iPhone is a notice about encryption.
+    pub(super) is_first: bool,
+    pub(super) authors: &'a Authors,
     pub(super) files: &'a Files,
 }
 
@@ -23,17 +32,27 @@ impl Body<'_> {
     /// Gives a message its author and content.
     pub(super) fn fill(&self, mut message: Message) -> Message {
         let Some((sender, mut text)) = sender_and_text(self.text) else {
-            return message.into_event(visible(self.text));
+            return message.into_event([Event::stated(visible(self.text))]);
         };
+        if !self.is_of_ios && self.authors.is_sentence(sender) {
+            message.note(Remark::GuessedKind, 1);
+            return message.into_event([Event::stated(visible(self.text))]);
+        }
         message.sender = Some(person(sender));
+        if let Some((rest_of_name, rest)) = self.authors.rest_of_name(sender, text) {
+            message.note(Remark::GuessedAuthor, 1);
+            (message.sender, text) = (Some(person(&format!("{sender}: {rest_of_name}"))), rest);
+        }
         if let Some((before, inner)) = enclosed_end(text, '<', '>')
             && (says_edited(inner)
                 || self.is_of_ios
-                    && before.ends_with(OWN_WORDS)
+                    && before.strip_suffix(OWN_WORDS).is_some_and(|text| text.ends_with(' '))
+                    && is_phrase(inner)
                     && !trim(before).is_empty()
                     && self.attachment(text).is_none())
         {
-            (message.edited, text) = (true, before.trim_end_matches(is_blank));
+            message.note(Remark::GuessedEdit, (!says_edited(inner)).into());
+            (message.edited, text) = (Some(message.time), before.trim_end_matches(is_blank));
         }
         let (first, further) = text.split_once('\n').unwrap_or((text, ""));
         let (kind, placeholder, text) = if let Some((name, caption)) = self.attachment(text) {
@@ -53,11 +72,30 @@ impl Body<'_> {
         {
             (Kind::Omitted, Some(words), visible(caption))
         } else if self.is_of_ios && text.starts_with(OWN_WORDS[0]) {
-            return message.into_event(visible(text));
+            return self.with_marked_text(message, sender, visible(text));
         } else {
             (Kind::Text, None, text.to_owned())
         };
-        Message { kind, text, placeholder: placeholder.map(visible), ..message }
+        Message { kind, text: StyledText::marked(&text), placeholder: placeholder.map(visible), ..message }
+    }
+
+    /// Reads a text that begins with the mark for an iPhone's own words. It may be an event, a call, or something that was pasted,
+    /// so the name before it is kept unless the text has it too.
+    fn with_marked_text(&self, mut message: Message, sender: &str, text: String) -> Message {
+        let name = message.sender.as_ref().map_or("", |sender| &sender.name);
+        let is_notice = self.is_first
+            && (text.split(' ').count() >= NOTICE_WORDS
+                || !self.authors.has_written(sender) && !says_call(&text));
+        if is_notice || self.authors.is_group(sender) || names(&person(&text).name, name) {
+            return message.into_event([Event::stated(text)]);
+        }
+        let event = Event::stated(format!("{name}: {text}"));
+        message.note(Remark::GuessedKind, (!says_call(&text)).into());
+        if self.authors.has_written(sender) && !says_call(&text) {
+            Message { text: StyledText::marked(&text), ..message }
+        } else {
+            message.into_event([event])
+        }
     }
 
     /// Returns the path for a name. Android writes some names with a dot at the end, and without their extension.
@@ -120,6 +158,13 @@ fn person(sender: &str) -> Person {
     Person::new(name.strip_prefix("~ ").unwrap_or(&name), None)
 }
 
+/// Checks whether a text has a name as whole words.
+fn names(text: &str, name: &str) -> bool {
+    let is_word = |c: char| c.is_ascii_alphanumeric();
+    text.match_indices(name)
+        .any(|(at, _)| !text[..at].ends_with(is_word) && !text[at + name.len()..].starts_with(is_word))
+}
+
 /// Reads `caption <attached: name>` and `caption <name attached>`. Returns the name, and what is before it.
 fn name_at_end(text: &str) -> Option<(&str, &str)> {
     let (before, inner) = enclosed_end(text, '<', '>')?;
@@ -162,7 +207,11 @@ fn is_generated(name: &str) -> bool {
 
 /// Recognises `<Media omitted>`, but not `<3>` or `<br>`.
 fn is_omission(line: &str) -> bool {
-    let inner = line.strip_prefix('<').and_then(|line| line.strip_suffix('>')).unwrap_or_default();
+    line.strip_prefix('<').and_then(|line| line.strip_suffix('>')).is_some_and(is_phrase)
+}
+
+/// Checks whether the text within angle brackets can be words of WhatsApp.
+fn is_phrase(inner: &str) -> bool {
     (inner.contains(' ') || !inner.is_ascii()) && !inner.contains(['<', '>', '=', '/'])
 }
 
@@ -182,6 +231,6 @@ fn trim(text: &str) -> &str {
     text.trim_matches(is_blank)
 }
 
-fn visible(text: &str) -> String {
+pub(super) fn visible(text: &str) -> String {
     trim(text).replace(is_mark, "")
 }

@@ -10,12 +10,15 @@ use super::words::first_hour;
 use crate::error::ExportError;
 use crate::options::{DateOrder, DateReading, Options};
 use crate::record::{Cause, Record};
-use crate::text::lines::{Part, TextFile};
+use crate::remark::Remark;
+use crate::text::lines::Part;
 
 /// The year of WhatsApp's first version.
 const FIRST_YEAR: i16 = 2009;
 /// Number of days by which time must go back to speak against a reading.
 const JUMP_DAYS: i32 = 20;
+/// An order is wrong if more than one date in this number is impossible in it. Fewer may have been pasted from another phone.
+const WRONG_ONE_IN: u64 = 3;
 /// Maximum number of different words beside the times.
 const MAX_WORDS: usize = 64;
 
@@ -28,28 +31,39 @@ pub(super) struct Dates {
     first_hours: BTreeMap<String, i8>,
 }
 
-impl Dates {
-    /// Reads the whole file.
-    pub(super) fn of(
-        mut file: TextFile,
-        options: &Options,
-        out: &mut VecDeque<Record>,
-    ) -> Result<Self, ExportError> {
+/// Collects what the heads of a file say about their dates.
+pub(super) struct DateSurvey {
+    form: Option<Form>,
+    latest: Date,
+    orders: Orders,
+    clock: Clock,
+}
+
+impl DateSurvey {
+    pub(super) fn new(options: &Options) -> Self {
         // The phone may be in another zone.
         let latest = options.zone.to_datetime(options.now).date().tomorrow().unwrap_or(Date::MAX);
-        let (mut form, mut orders, mut clock) = (None, Orders::new(), Clock::default());
-        while let Some(line) = file.next_line()? {
-            let text = String::from_utf8_lossy(&line.bytes);
-            if let Some(head) = Head::parse(&text)
-                && *form.get_or_insert(head.form) == head.form
-            {
-                orders.add(&head, latest);
-                clock.add(&head, &line);
-            }
-        }
-        Ok(Self { form, order: orders.decide(options.dates)?, latest, first_hours: clock.decide(out) })
+        Self { form: None, latest, orders: Orders::new(), clock: Clock::default() }
     }
 
+    /// Adds a head, unless its form differs from that of the first one. Returns whether it was added.
+    pub(super) fn add(&mut self, head: &Head, line: &Part) -> bool {
+        self.form = self.form.or(head.is_convincing().then_some(head.form));
+        let has_form = self.form == Some(head.form);
+        if has_form {
+            self.orders.add(head, self.latest);
+            self.clock.add(head, line);
+        }
+        has_form
+    }
+
+    pub(super) fn decide(self, options: &Options, out: &mut VecDeque<Record>) -> Result<Dates, ExportError> {
+        let order = self.orders.decide(options.dates, out)?;
+        Ok(Dates { form: self.form, order, latest: self.latest, first_hours: self.clock.decide(out) })
+    }
+}
+
+impl Dates {
     /// Returns the head of a line that begins a message.
     pub(super) fn head<'a>(&self, line: &'a str) -> Option<Head<'a>> {
         Head::parse(line).filter(|head| Some(head.form) == self.form)
@@ -94,6 +108,7 @@ struct Evidence {
 
 struct Orders {
     evidence: [Evidence; 3],
+    heads: u64,
     last: Option<[i16; 3]>,
     /// How much more often the third number has changed than the first. Days change more often than years.
     lead_of_third: i64,
@@ -107,6 +122,7 @@ impl Orders {
             .map(|order| Evidence { order, impossible: 0, jumps: 0, reading: None, written: None });
         Self {
             evidence,
+            heads: 0,
             last: None,
             lead_of_third: 0,
             has_word_between: false,
@@ -118,6 +134,7 @@ impl Orders {
         if let Some(last) = self.last.replace(head.date) {
             self.lead_of_third += i64::from(last[2] != head.date[2]) - i64::from(last[0] != head.date[0]);
         }
+        self.heads += 1;
         self.has_word_between |= head.has_word_between;
         self.day_differs_from_month |= head.date[0] != head.date[1];
         let is_written = sender_and_text(head.rest).is_some_and(|(_, text)| !text.starts_with('\u{200e}'));
@@ -136,13 +153,18 @@ impl Orders {
         }
     }
 
-    fn decide(self, chosen: Option<DateOrder>) -> Result<DateOrder, ExportError> {
+    fn decide(self, chosen: Option<DateOrder>, out: &mut VecDeque<Record>) -> Result<DateOrder, ExportError> {
         let mut left = Vec::from(self.evidence);
-        let fewest = left.iter().map(|evidence| evidence.impossible).min();
-        left.retain(|evidence| Some(evidence.impossible) == fewest);
-        if let Some(order) = chosen.filter(|order| left.iter().any(|evidence| evidence.order == *order)) {
-            return Ok(order);
+        let (fewest, jumps) =
+            left.iter().map(|evidence| (evidence.impossible, evidence.jumps)).min().unwrap_or_default();
+        let is_possible = |evidence: &Evidence| (evidence.impossible - fewest) * WRONG_ONE_IN <= self.heads;
+        if let Some(chosen) = left.iter().find(|evidence| Some(evidence.order) == chosen) {
+            let refusal = ExportError::WrongDates { impossible: chosen.impossible, all: self.heads };
+            return is_possible(chosen).then_some(chosen.order).ok_or(refusal);
         }
+        // A pasted line makes time jump in one order, and may be impossible in another. So it speaks against both alike.
+        left.retain(|evidence| is_possible(evidence) && evidence.impossible <= fewest + jumps);
+        left.iter_mut().for_each(|evidence| evidence.jumps += evidence.impossible - fewest);
         // A short year in front is rare, and would make nearly every short chat ambiguous. So it needs a sign.
         let has_sign =
             left.len() == 1 || self.lead_of_third > 0 || self.lead_of_third == 0 && self.has_word_between;
@@ -160,7 +182,13 @@ impl Orders {
         match readings[..] {
             // Each line is then reported as impossible.
             [] => Ok(DateOrder::DayFirst),
-            [reading] => Ok(reading.order),
+            [reading] => {
+                out.push_back(Record::Remark(
+                    Remark::GuessedDates,
+                    if left.len() > 1 { self.heads } else { 0 },
+                ));
+                Ok(reading.order)
+            }
             _ => Err(ExportError::AmbiguousDates(readings)),
         }
     }

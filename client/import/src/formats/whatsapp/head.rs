@@ -1,11 +1,18 @@
 //! The date and time with which a message begins.
 
+use super::body::sender_and_text;
+use super::words::is_part_of_day;
+
 /// Maximum length of a head, bytes.
 const MAX_HEAD: usize = 120;
 /// Maximum number of lines before the first message, such as a title that somebody has added.
 const MAX_LINES_BEFORE: usize = 20;
 /// What is before and after a head: on iOS, on old versions of iOS, on Android, and what word processors make of that.
 const FRAMES: [(&str, &str); 5] = [("[", "]"), ("", ": "), ("", " - "), ("", " – "), ("", "\u{a0}-\u{a0}")];
+/// A head that only a space ends, as on some old phones.
+const BARE: (&str, &str) = ("", " ");
+/// Maximum length of such a head, bytes.
+const MAX_BARE: usize = 40;
 /// The digit 0 in Latin, Arabic, Persian, Devanagari, Bengali, Thai, Tibetan and Burmese script.
 const ZEROS: [char; 8] = ['0', '\u{660}', '\u{6f0}', '\u{966}', '\u{9e6}', '\u{e50}', '\u{f20}', '\u{1040}'];
 
@@ -14,6 +21,7 @@ const ZEROS: [char; 8] = ['0', '\u{660}', '\u{6f0}', '\u{966}', '\u{9e6}', '\u{e
 pub(super) struct Form {
     pub(super) is_of_ios: bool,
     has_brackets: bool,
+    is_bare: bool,
     separators: [char; 2],
     has_comma: bool,
     has_seconds: bool,
@@ -39,6 +47,47 @@ pub(super) struct Head<'a> {
 impl<'a> Head<'a> {
     pub(super) fn parse(line: &'a str) -> Option<Self> {
         let line = line.trim_start_matches(is_mark);
+        match Self::framed(line) {
+            // What looks like a word of the time, and is followed by the only colon, is a name.
+            Some(head) if head.form.is_of_ios && !head.form.has_brackets && head.ends_with_name(line) => {
+                Self::bare(line).or(Some(head))
+            }
+            head => head.or_else(|| Self::bare(line)),
+        }
+    }
+
+    /// Checks whether the line can begin a file, or another export within it. A log has bare heads too, but no senders.
+    pub(super) fn is_convincing(&self) -> bool {
+        !self.form.is_bare || sender_and_text(self.rest).is_some()
+    }
+
+    fn ends_with_name(&self, line: &str) -> bool {
+        let last_words =
+            line[..line.len() - self.rest.len()].rsplit(char::is_numeric).next().unwrap_or_default();
+        let words = words(last_words.trim_end_matches([':', ' ']));
+        !words.is_empty()
+            && !is_part_of_day(&words)
+            && (last_words.contains(char::is_uppercase) || sender_and_text(self.rest).is_none())
+    }
+
+    /// Returns the longest head without a frame whose words are a part of the day.
+    fn bare(line: &'a str) -> Option<Self> {
+        if !line.starts_with(char::is_numeric) {
+            return None;
+        }
+        let spaces = line[..line.floor_char_boundary(MAX_BARE)].rmatch_indices(' ');
+        spaces.map(|(end, _)| line.split_at(end)).find_map(|(head, rest)| {
+            let parts = numbers(head)?;
+            let after = words(&parts.last()?.1);
+            // A number that only a space separates from the time begins the name.
+            let has_seconds =
+                parts.len() == 5 || parts.get(3).map(|part| &part.1) == parts.get(4).map(|part| &part.1);
+            let is_time = has_seconds && (after.is_empty() || is_part_of_day(&after));
+            is_time.then(|| Self::of_parts(&parts, BARE, rest.trim_start_matches(' '))).flatten()
+        })
+    }
+
+    fn framed(line: &'a str) -> Option<Self> {
         let ends = FRAMES.into_iter().filter_map(|frame| {
             let line = line.strip_prefix(frame.0)?;
             Some((line[..line.floor_char_boundary(MAX_HEAD)].find(frame.1)?, frame, line))
@@ -77,6 +126,7 @@ impl<'a> Head<'a> {
         let form = Form {
             is_of_ios: FRAMES[..2].contains(&frame),
             has_brackets: frame == FRAMES[0],
+            is_bare: frame == BARE,
             separators,
             has_comma,
             has_seconds: time.len() == 3,
@@ -90,15 +140,16 @@ impl<'a> Head<'a> {
 
 /// Returns whether a file that begins like this is a chat.
 pub(crate) fn begins_chat(start: &str) -> bool {
-    start
-        .split(['\n', '\r'])
-        .filter(|line| !line.is_empty())
-        .take(MAX_LINES_BEFORE)
-        .any(|line| Head::parse(line).is_some())
+    start.split(['\n', '\r']).filter(|line| !line.is_empty()).take(MAX_LINES_BEFORE).any(is_head)
+}
+
+/// Returns whether a line looks like the beginning of a message.
+pub(crate) fn is_head(line: &str) -> bool {
+    Head::parse(line).is_some_and(|head| head.is_convincing())
 }
 
 /// Returns whether a character is an invisible mark of direction or byte order.
-pub(super) fn is_mark(letter: char) -> bool {
+pub(crate) fn is_mark(letter: char) -> bool {
     matches!(letter, '\u{61c}' | '\u{200e}' | '\u{200f}' | '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}' | '\u{feff}')
 }
 

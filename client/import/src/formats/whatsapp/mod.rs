@@ -3,12 +3,15 @@
 //! The head follows the region of the phone, and the rest its language. So both are recognised by their shape. Words are compared only
 //! where the shape says nothing, and an unknown word never loses text.
 
+mod authors;
 mod body;
 mod chat;
 mod dates;
 mod head;
+mod survey;
 mod words;
 
 pub(crate) use body::attached_name;
 pub(super) use chat::WhatsApp;
 pub(super) use head::begins_chat;
+pub(crate) use head::{is_head, is_mark};

@@ -12,6 +12,7 @@ const DELETED: &str = "This message was deleted|You deleted this message|Se elim
 const EDITED: &str = "This message was edited|Se editó este mensaje|Mensagem editada|Esta mensagem foi editada|\
     Diese Nachricht wurde bearbeitet|Ce message a été modifié|Questo messaggio è stato modificato|Dit bericht is bewerkt|\
     Сообщение изменено|Bu mesaj düzenlendi|Pesan ini diedit|تم تعديل هذه الرسالة";
+const CALLS: &str = "Missed voice call|Missed video call|Missed group voice call|Missed group video call|Voice call|Video call";
 /// What is between "WhatsApp" and the name of the chat, in the name of a file.
 const WITH: &str = "-|with|mit|con|com|avec|met|med|dengan|с контактом|с|z|με|với";
 
@@ -29,6 +30,16 @@ pub(super) fn says_deleted(text: &str) -> bool {
 
 pub(super) fn says_edited(text: &str) -> bool {
     is_among(EDITED, text)
+}
+
+/// Recognises a call. Its duration or a hint may follow.
+pub(super) fn says_call(text: &str) -> bool {
+    is_among(CALLS, text.split([',', '.']).next().unwrap_or_default())
+}
+
+/// Checks whether the words of a head name a part of the day, and nothing else.
+pub(super) fn is_part_of_day(words: &str) -> bool {
+    PARTS_OF_DAY.iter().any(|(_, list)| list.split('|').any(|known| known == words.trim_end()))
 }
 
 /// Returns the first of the 12 hours that the words of a head stand for.

@@ -1,5 +1,8 @@
 //! Signal Desktop's `main.jsonl`: one record in each line, after those that it refers to. The messages of all chats are mixed.
 
+mod events;
+mod text;
+
 use std::collections::{HashMap, VecDeque};
 use std::io::{self, BufRead as _, BufReader, Read as _};
 use std::sync::Arc;
@@ -10,35 +13,43 @@ use posthouse_media::ContentReader;
 use serde_json::Value;
 use sha2::{Digest as _, Sha256};
 
-use super::reader::{Reader, Source, event, poll, record, time};
+use super::reader::{Reader, Source, poll, record, time};
 use crate::error::{ExportError, check_count};
 use crate::files::{Entry, Files};
 use crate::limits::{MAX_NAMES, MAX_RECORD};
+use crate::options::Options;
 use crate::record::{
     Attachment, Cause, Chat, ChatKind, Kind, Message, MessageKey, Person, Record, short_name,
 };
+use crate::remark::Remark;
+use crate::styled::{Quote, StyledText};
 use crate::text::json::{Field as _, joined};
 use crate::text::lines::TextFile;
 
 /// The id of the person who made the export.
 const SELF: &str = "self";
+/// What stands for a missing name.
+const UNKNOWN_CONTACT: &str = "Unknown contact";
+const UNNAMED_GROUP: &str = "Unnamed group";
+const UNNAMED: [&str; 3] = [UNKNOWN_CONTACT, UNNAMED_GROUP, RELEASE_NOTES];
+/// The sender of Signal's own announcements.
+const RELEASE_NOTES: &str = "Signal";
 /// Keys of the records that are no part of a chat.
 const SETTINGS: [&str; 5] = ["version", "stickerPack", "adHocCall", "notificationProfile", "chatFolder"];
 /// Maximum number of edits that are remembered.
 const MAX_EDITS: usize = 20_000;
-/// Stands for a mention in a text.
-const MENTION: char = '\u{fffc}';
 
 pub(super) struct Signal {
     lines: TextFile,
     files: Arc<Files>,
+    remark_on_times: Option<Remark>,
     own_name: Option<String>,
     /// People and groups, by an id that holds only in this export.
     recipients: HashMap<String, (Person, ChatKind)>,
     /// Names, by the id of the account.
     names: HashMap<String, String>,
-    /// The numbers of the chats, by an id that holds only in this export.
-    chats: HashMap<String, usize>,
+    /// The numbers and names of the chats, by an id that holds only in this export.
+    chats: HashMap<String, (usize, Option<String>)>,
     /// The keys of edited messages, by the key of each edit. A reply can name any version.
     first_versions: HashMap<MessageKey, MessageKey>,
     /// The paths of the files that were hashed, by size and hash.
@@ -67,10 +78,11 @@ impl Reader for Signal {
 }
 
 impl Signal {
-    pub(super) fn open(source: &Source) -> io::Result<Self> {
+    pub(super) fn open(source: &Source, options: &Options) -> io::Result<Self> {
         Ok(Self {
             lines: TextFile::open(&source.main)?,
             files: source.files.clone(),
+            remark_on_times: options.remark_on_exact_time(),
             own_name: None,
             recipients: HashMap::new(),
             names: HashMap::new(),
@@ -100,7 +112,7 @@ impl Signal {
     fn recipient(&self, value: &Value) -> (Person, ChatKind) {
         let (contact, group) = (&value["contact"], &value["group"]);
         if value["self"].is_object() {
-            return (Person::new(SELF, self.own_name.as_deref()), ChatKind::Notes);
+            return (Person::new(SELF, Some(self.own_name())), ChatKind::Notes);
         }
         let phone = contact["e164"].id().map(|digits| format!("+{digits}"));
         let name = full_name(&contact["nickname"], "given", "family")
@@ -108,56 +120,74 @@ impl Signal {
             .or_else(|| full_name(contact, "profileGivenName", "profileFamilyName"))
             .or_else(|| contact["username"].id())
             .or_else(|| group["snapshot"]["title"]["title"].id())
-            .or(phone.clone());
+            .or(phone.clone())
+            .or_else(|| value["releaseNotes"].is_object().then(|| RELEASE_NOTES.to_owned()));
+        let unnamed = if group.is_object() { UNNAMED_GROUP } else { UNKNOWN_CONTACT };
         let id = contact["aci"].id().or(phone).or_else(|| value["id"].id()).unwrap_or_default();
         (
-            Person::new(&id, name.as_deref()),
+            Person::new(&id, Some(name.as_deref().unwrap_or(unnamed))),
             if group.is_object() { ChatKind::Group } else { ChatKind::Direct },
         )
     }
 
-    /// Returns the number of a chat, and reports a new one.
-    fn chat(&mut self, id: String, recipient: Option<String>, out: &mut VecDeque<Record>) -> usize {
+    /// Returns the number and the name of a chat, and reports a new one.
+    fn chat(
+        &mut self,
+        id: String,
+        recipient: Option<String>,
+        out: &mut VecDeque<Record>,
+    ) -> (usize, Option<String>) {
         let number = self.chats.len();
-        *self.chats.entry(id).or_insert_with(|| {
+        let chat = self.chats.entry(id).or_insert_with(|| {
             let (with, kind) = recipient.as_ref().and_then(|id| self.recipients.get(id)).cloned().unzip();
             let (id, name) = with.map(|with| (with.id, with.name)).unzip();
+            let has_stand_in = name.as_deref().is_some_and(|name| UNNAMED.contains(&name));
             // The lasting id of a group is a secret, which new versions leave out.
-            let id = id.filter(|id| Some(id) != recipient.as_ref());
-            out.push_back(Record::Chat(Chat { number, id, name, kind }));
-            number
-        })
+            let (id, folder) = match id {
+                Some(id) if Some(&id) != recipient.as_ref() => (Some(id), None),
+                id => (None, id.filter(|_| has_stand_in)),
+            };
+            out.push_back(Record::Chat(Chat { number, id, name: name.clone(), has_stand_in, folder, kind }));
+            (number, name)
+        });
+        chat.clone()
     }
 
     fn person(&self, id: &Value) -> Option<Person> {
         let id = id.id()?;
-        Some(self.recipients.get(&id).map_or_else(|| Person::new(&id, None), |(person, _)| person.clone()))
+        let known = self.recipients.get(&id).map(|(person, _)| person.clone());
+        Some(known.unwrap_or_else(|| Person::new(&id, Some(UNKNOWN_CONTACT))))
+    }
+
+    fn own_name(&self) -> &str {
+        self.own_name.as_deref().unwrap_or("You")
+    }
+
+    /// Returns the name of an account. The user's own account is the one whose id the export lacks.
+    fn name_of_account(&self, id: &Value) -> Option<String> {
+        Some(self.names.get(id.text()?).map_or(self.own_name(), String::as_str).to_owned())
     }
 
     fn message(&mut self, item: &Value, out: &mut VecDeque<Record>) -> Result<Message, Cause> {
-        let key = |author: &Person, sent: &Value| {
-            Some(MessageKey::of(&[&author.id, &sent.id()?]).at(sent.id()?.parse().unwrap_or(0)))
-        };
         let (author, chat) = self.person(&item["authorId"]).zip(item["chatId"].id()).ok_or(Cause::Unknown)?;
-        // An edit has a time of its own. The first version identifies the message.
+        // An edit has a time of its own. The first version identifies the message, and says when it was sent.
         let first = item["revisions"].items().next();
-        let own_key = key(&author, &first.unwrap_or(item)["dateSent"]).ok_or(Cause::Time)?;
-        let mut message =
-            Message::new(self.chat(chat, None, out), own_key, time(item["dateSent"].integer())?);
+        let sent = &first.unwrap_or(item)["dateSent"];
+        let own_key = key(&author, sent).ok_or(Cause::Time)?;
+        let (number, chat_name) = self.chat(chat, None, out);
+        let mut message = Message::new(number, own_key, time(sent.integer())?);
+        message.remarks.extend(self.remark_on_times);
         if let Some(update) = item.get("updateMessage") {
-            let change = update["groupChange"]["updates"].get(0).unwrap_or(update);
-            let name = update["simpleUpdate"]["type"]
-                .text()
-                .or_else(|| Some(change.as_object()?.keys().next()?))
-                .unwrap_or("update");
             // An event can have the time of the message that caused it.
-            message.key = MessageKey::of(&[&own_key.0, name.as_bytes()]);
-            return Ok(message.into_event(event(Some(&author.name), name, None)));
+            message.key = MessageKey::of(&[&own_key.0, events::name(update).as_bytes()]);
+            return Ok(message.into_event(self.events(update, &author.name, chat_name)));
         }
-        let standard = &item["standardMessage"];
-        let quoted = self.person(&standard["quote"]["authorId"]);
-        message.reply_to = quoted.and_then(|author| key(&author, &standard["quote"]["targetSentTimestamp"]));
-        message.reply_to = message.reply_to.map(|key| self.first_versions.get(&key).copied().unwrap_or(key));
+        message.edited = first.map(|_| time(item["dateSent"].integer()).unwrap_or(message.time));
+        message.note(Remark::EarlierVersion, item["revisions"].items().len());
+        message.note_name(author.name != UNKNOWN_CONTACT);
+        let contents = item.as_object().into_iter().flat_map(|fields| fields.values());
+        message.note(Remark::Reaction, contents.map(|content| content["reactions"].items().len()).sum());
+        self.add_quote(&mut message, &item["standardMessage"]["quote"]);
         if self.first_versions.len() > MAX_EDITS {
             self.first_versions.clear();
         }
@@ -165,6 +195,24 @@ impl Signal {
         self.first_versions
             .extend(versions.filter_map(|edit| Some((key(&author, &edit["dateSent"])?, own_key))));
         (message.kind, message.text) = self.content(item).ok_or(Cause::Unknown)?;
+        self.add_files(&mut message, item);
+        Ok(Message { sender: Some(author), ..message })
+    }
+
+    fn add_quote(&mut self, message: &mut Message, quote: &Value) {
+        let Some(author) = self.person(&quote["authorId"]) else { return };
+        let target = key(&author, &quote["targetSentTimestamp"]);
+        message.reply_to = target.map(|key| self.first_versions.get(&key).copied().unwrap_or(key));
+        let mut text = self.text(quote);
+        if text.is_empty() {
+            let name = quote["attachments"][0]["fileName"].text().unwrap_or("an attachment");
+            text = StyledText::plain(&format!("[{name}]"));
+        }
+        message.answered = Some(Quote { author: Some(author.name), text });
+    }
+
+    fn add_files(&mut self, message: &mut Message, item: &Value) {
+        let standard = &item["standardMessage"];
         if standard["longText"].is_object() && self.long_text(&standard["longText"]).is_none() {
             message.files.push(Attachment::omitted("long-message.txt"));
         }
@@ -177,23 +225,21 @@ impl Signal {
                     name.unwrap_or(&pointer["contentType"].text().unwrap_or("file").replace('/', ".")),
                 ),
             });
+            let caption = pointer["caption"].text().filter(|caption| standard["text"]["body"] != *caption);
+            message.text.push_lines(StyledText::plain(caption.unwrap_or_default()));
         }
-        Ok(Message { sender: Some(author), edited: first.is_some(), ..message })
     }
 
-    fn content(&mut self, item: &Value) -> Option<(Kind, String)> {
+    fn content(&mut self, item: &Value) -> Option<(Kind, StyledText)> {
+        let plain = |value: &Value| value.text().map(StyledText::plain);
         item.as_object()?.iter().filter(|(_, value)| value.is_object()).find_map(|(name, value)| {
             Some(match name.as_str() {
                 "standardMessage" => (Kind::Text, self.text(value)),
                 "directStoryReplyMessage" => {
-                    (Kind::Text, value["emoji"].id().unwrap_or_else(|| self.text(&value["textReply"])))
+                    (Kind::Text, plain(&value["emoji"]).unwrap_or_else(|| self.text(&value["textReply"])))
                 }
-                "stickerMessage" => (Kind::Text, value["sticker"]["emoji"].id().unwrap_or_default()),
-                "contactMessage" => {
-                    let name = ["givenName", "familyName"].map(|key| &value["contact"]["name"][key]);
-                    let numbers = value["contact"]["number"].items().map(|number| &number["value"]);
-                    (Kind::Text, joined(name.into_iter().chain(numbers), " ").unwrap_or_default())
-                }
+                "stickerMessage" => (Kind::Text, plain(&value["sticker"]["emoji"]).unwrap_or_default()),
+                "contactMessage" => (Kind::Text, StyledText::plain(&contact_card(&value["contact"]))),
                 "poll" => {
                     let answer = |option: &Value| {
                         (
@@ -201,37 +247,27 @@ impl Signal {
                             Some(option["votes"].items().len() as i64),
                         )
                     };
-                    (Kind::Poll, poll(value["question"].text()?, value["options"].items().map(answer)))
+                    (
+                        Kind::Poll,
+                        StyledText::plain(&poll(
+                            value["question"].text()?,
+                            value["options"].items().map(answer),
+                        )),
+                    )
                 }
-                "remoteDeletedMessage" | "adminDeletedMessage" => (Kind::Deleted, String::new()),
-                "viewOnceMessage" | "paymentNotification" | "giftBadge" => (Kind::Omitted, String::new()),
+                "remoteDeletedMessage" | "adminDeletedMessage" => (Kind::Deleted, StyledText::default()),
+                "paymentNotification" => (Kind::Omitted, plain(&value["note"]).unwrap_or_default()),
+                "viewOnceMessage" | "giftBadge" => (Kind::Omitted, StyledText::default()),
                 _ => return None,
             })
         })
     }
 
-    /// Returns the text of a message, with names in place of its mentions.
-    fn text(&mut self, message: &Value) -> String {
+    /// Returns the text of a message or of a quote.
+    fn text(&mut self, message: &Value) -> StyledText {
         let long = self.long_text(&message["longText"]);
         let body = long.as_deref().or(message["text"]["body"].text()).unwrap_or_default();
-        // Positions count UTF-16 units, and 0 is left out.
-        let mentions: HashMap<i64, &str> = message["text"]["bodyRanges"]
-            .items()
-            .filter_map(|range| Some((range["start"].integer().unwrap_or(0), range["mentionAci"].text()?)))
-            .collect();
-        let (mut text, mut position) = (String::new(), 0);
-        for letter in body.chars() {
-            match mentions.get(&position).filter(|_| letter == MENTION) {
-                // The own account is the one whose id the export lacks.
-                Some(id) => text.extend([
-                    "@",
-                    self.names.get(*id).or(self.own_name.as_ref()).map_or("?", String::as_str),
-                ]),
-                None => text.push(letter),
-            }
-            position += letter.len_utf16() as i64;
-        }
-        text
+        text::styled(body, &message["text"]["bodyRanges"], |id| self.name_of_account(id))
     }
 
     fn long_text(&mut self, pointer: &Value) -> Option<String> {
@@ -261,6 +297,30 @@ impl Signal {
         };
         self.hashed.entry(size).or_insert_with(hashes).get(&hash).cloned()
     }
+}
+
+fn key(author: &Person, sent: &Value) -> Option<MessageKey> {
+    Some(MessageKey::of(&[&author.id, &sent.id()?]).at(sent.id()?.parse().unwrap_or(0)))
+}
+
+/// Returns a shared contact: the name and the numbers in one line, and each further detail in its own.
+fn contact_card(contact: &Value) -> String {
+    let values = |key: &str| contact[key].items().map(|entry| &entry["value"]);
+    let name = ["prefix", "givenName", "middleName", "familyName", "suffix"].map(|key| &contact["name"][key]);
+    let address = |address: &Value| {
+        joined(
+            ["street", "pobox", "neighborhood", "postcode", "city", "region", "country"]
+                .map(|key| &address[key]),
+            ", ",
+        )
+    };
+    let first =
+        [joined(name.into_iter().chain(values("number")), " "), joined([&contact["organization"]], "")];
+    let lines = first
+        .into_iter()
+        .chain([joined(values("email"), "\n")])
+        .chain(contact["address"].items().map(address));
+    lines.flatten().collect::<Vec<_>>().join("\n")
 }
 
 fn full_name(value: &Value, given: &str, family: &str) -> Option<String> {
