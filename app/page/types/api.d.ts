@@ -4827,6 +4827,8 @@ export interface ImportCounts {
   added: number;
   /** Number of messages that were already in the vault. */
   known: number;
+  /** Number of messages of earlier imports whose text, author or time has changed. */
+  corrected: number;
   /** Number of damaged files in the export. */
   damaged_files: number;
 }

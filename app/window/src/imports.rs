@@ -30,6 +30,8 @@ pub(crate) struct ImportCounts {
     added: u64,
     /// Number of messages that were already in the vault.
     known: u64,
+    /// Number of messages of earlier imports whose text, author or time has changed.
+    corrected: u64,
     /// Number of damaged files in the export.
     damaged_files: u64,
 }
