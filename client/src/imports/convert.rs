@@ -8,7 +8,7 @@ use posthouse_spec::{MessageId, Millis};
 use super::source::{label, millis};
 use crate::model::import::Origin;
 use crate::model::room::MessageKind;
-use crate::vault::messages::imported::{ForeignMessage, Place, Reading, Source};
+use crate::vault::messages::foreign::{ForeignMessage, Place, Reading, Source};
 use crate::vault::messages::imported_chats::PREFIX;
 
 /// Maximum length of a text beside files, bytes. The rest is for the names of those that turn out to be damaged.

@@ -14,7 +14,7 @@ use super::source::{ChatExport, refusal};
 use crate::context::Context;
 use crate::error::ClientError;
 use crate::files::download::blocking;
-use crate::vault::messages::imported::Place;
+use crate::vault::messages::foreign::Place;
 use crate::vault::messages::imported_chats::{self, ImportedChat, StoredMessage, ids_around};
 
 /// Number of messages that are read from the vault at once.

@@ -23,7 +23,7 @@ use crate::error::history::HistoryError;
 use crate::files::download::blocking;
 use crate::model::import::{DateChoice, DateOrder, ExportedChat, ImportPreview, ImportRemark};
 use crate::text::printable::legible_line;
-use crate::vault::messages::imported;
+use crate::vault::messages::foreign;
 
 /// Maximum number of chats in one import, so that a preview can list them.
 const MAX_CHATS: usize = 5_000;
@@ -169,7 +169,7 @@ impl ChatExport {
             let count = counts.entry(known_by.clone()).or_default();
             *count += 1;
             let hash = sha256(format!("{own} {} {count} {known_by}", self.program()).as_bytes());
-            (*number, self.renamed.get(number).copied().unwrap_or(imported::read_only_room(hash)))
+            (*number, self.renamed.get(number).copied().unwrap_or(foreign::read_only_room(hash)))
         };
         self.summary.chats.iter().map(room).collect()
     }

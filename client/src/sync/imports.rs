@@ -29,7 +29,8 @@ use crate::model::file::StoredFile;
 use crate::rooms::own_devices::clearing;
 use crate::vault::account::import_parts::{self, Part};
 use crate::vault::account::records;
-use crate::vault::messages::imported::{self, ForeignMessage, Source};
+use crate::vault::messages::foreign::{ForeignMessage, Source};
+use crate::vault::messages::imported;
 use crate::vault::messages::message;
 use crate::vault::rooms::chat_log;
 

@@ -3,7 +3,7 @@
 use posthouse_spec::{AccountId, MessageId, Millis, RoomId};
 use rusqlite::{Connection, Row, params};
 
-use super::imported::Place;
+use super::foreign::Place;
 use crate::error::VaultError;
 use crate::vault::db::columns::{id, number};
 use crate::vault::db::sql::Sql as _;

@@ -7,6 +7,7 @@ pub(crate) mod clearing;
 pub(crate) mod deferred;
 pub(crate) mod early_read_marks;
 pub(crate) mod expiry;
+pub(crate) mod foreign;
 pub(crate) mod imported;
 pub(crate) mod imported_chats;
 pub(crate) mod imports;

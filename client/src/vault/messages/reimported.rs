@@ -4,7 +4,7 @@ use posthouse_import::{ABSENT, is_note};
 use posthouse_spec::{MessageId, Millis};
 use rusqlite::{Connection, Row, params};
 
-use super::imported::{ForeignMessage, Reading, Source};
+use super::foreign::{ForeignMessage, Reading, Source};
 use crate::error::VaultError;
 use crate::model::body::Details;
 use crate::model::room::MessageKind;

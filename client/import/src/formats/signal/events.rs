@@ -2,7 +2,7 @@
 
 use serde_json::Value;
 
-use super::Signal;
+use super::people::People;
 use crate::event::{Action, Call, CallOutcome, Event};
 use crate::text::json::Field as _;
 
@@ -62,7 +62,7 @@ fn timer(fields: &Value) -> Action {
     Action::SetTimer(fields["expiresInMs"].integer().unwrap_or(0).unsigned_abs().div_ceil(1000))
 }
 
-impl Signal {
+impl People {
     /// Returns the events of an update. `other` is the name of its chat.
     pub(super) fn events(&self, update: &Value, author: &str, other: Option<String>) -> Vec<Event> {
         let changes = update["groupChange"]["updates"].items();
@@ -155,7 +155,10 @@ impl Signal {
             }
             "selfInvitedOtherUserToGroupUpdate" => {
                 // This id may be of another kind than those of the contacts, so an unknown one is not the user's.
-                let invitee = fields["inviteeServiceId"].text().and_then(|id| self.names.get(id)).cloned();
+                let invitee = fields["inviteeServiceId"]
+                    .text()
+                    .and_then(|id| self.name_of_contact(id))
+                    .map(str::to_owned);
                 return Action::Invited(Vec::from_iter(invitee)).by(Some(self.own_name()));
             }
             "groupUnknownInviteeUpdate" => return Action::Invited(Vec::new()).by(person("inviterAci")),

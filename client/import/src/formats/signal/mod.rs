@@ -1,6 +1,7 @@
 //! Signal Desktop's `main.jsonl`: one record in each line, after those that it refers to. The messages of all chats are mixed.
 
 mod events;
+mod people;
 mod text;
 
 use std::collections::{HashMap, VecDeque};
@@ -13,27 +14,18 @@ use posthouse_media::ContentReader;
 use serde_json::Value;
 use sha2::{Digest as _, Sha256};
 
+use self::people::{People, SELF, UNKNOWN_CONTACT, UNNAMED};
 use super::reader::{Reader, Source, poll, record, time};
 use crate::error::{ExportError, check_count};
 use crate::files::{Entry, Files};
 use crate::limits::{MAX_NAMES, MAX_RECORD};
 use crate::options::Options;
-use crate::record::{
-    Attachment, Cause, Chat, ChatKind, Kind, Message, MessageKey, Person, Record, short_name,
-};
+use crate::record::{Attachment, Cause, Chat, ChatKind, Kind, Message, MessageKey, Person, Record};
 use crate::remark::Remark;
 use crate::styled::{Quote, StyledText};
 use crate::text::json::{Field as _, joined};
 use crate::text::lines::TextFile;
 
-/// The id of the person who made the export.
-const SELF: &str = "self";
-/// What stands for a missing name.
-const UNKNOWN_CONTACT: &str = "Unknown contact";
-const UNNAMED_GROUP: &str = "Unnamed group";
-const UNNAMED: [&str; 3] = [UNKNOWN_CONTACT, UNNAMED_GROUP, RELEASE_NOTES];
-/// The sender of Signal's own announcements.
-const RELEASE_NOTES: &str = "Signal";
 /// Keys of the records that are no part of a chat.
 const SETTINGS: [&str; 5] = ["version", "stickerPack", "adHocCall", "notificationProfile", "chatFolder"];
 /// Maximum number of edits that are remembered.
@@ -43,11 +35,7 @@ pub(super) struct Signal {
     lines: TextFile,
     files: Arc<Files>,
     remark_on_times: Option<Remark>,
-    own_name: Option<String>,
-    /// People and groups, by an id that holds only in this export.
-    recipients: HashMap<String, (Person, ChatKind)>,
-    /// Names, by the id of the account.
-    names: HashMap<String, String>,
+    people: People,
     /// The numbers and names of the chats, by an id that holds only in this export.
     chats: HashMap<String, (usize, Option<String>)>,
     /// The keys of edited messages, by the key of each edit. A reply can name any version.
@@ -72,7 +60,7 @@ impl Reader for Signal {
                 }
             }
         }
-        let count = self.recipients.len().max(self.names.len()).max(self.chats.len());
+        let count = self.people.count().max(self.chats.len());
         check_count(count, "chats or people", MAX_NAMES).map(|()| true)
     }
 }
@@ -83,9 +71,7 @@ impl Signal {
             lines: TextFile::open(&source.main)?,
             files: source.files.clone(),
             remark_on_times: options.remark_on_exact_time(),
-            own_name: None,
-            recipients: HashMap::new(),
-            names: HashMap::new(),
+            people: People::default(),
             chats: HashMap::new(),
             first_versions: HashMap::new(),
             hashed: HashMap::new(),
@@ -95,39 +81,16 @@ impl Signal {
     /// Reads a record that is no message. Returns `None` if it is not understood.
     fn define(&mut self, value: &Value, out: &mut VecDeque<Record>) -> Option<()> {
         if let Some(account) = value.get("account") {
-            self.own_name = full_name(account, "givenName", "familyName");
+            self.people.set_own_name(account);
         } else if let Some(recipient) = value.get("recipient") {
-            let (person, kind) = self.recipient(recipient);
+            let kind = self.people.add(recipient)?;
             out.extend((kind == ChatKind::Notes).then(|| Record::Owner(SELF.to_owned())));
-            self.names.extend(recipient["contact"]["aci"].id().map(|id| (id, person.name.clone())));
-            self.recipients.insert(recipient["id"].id()?, (person, kind));
         } else if let Some(chat) = value.get("chat") {
             self.chat(chat["id"].id()?, chat["recipientId"].id(), out);
         } else {
             SETTINGS.iter().find_map(|key| value.get(key))?;
         }
         Some(())
-    }
-
-    fn recipient(&self, value: &Value) -> (Person, ChatKind) {
-        let (contact, group) = (&value["contact"], &value["group"]);
-        if value["self"].is_object() {
-            return (Person::new(SELF, Some(self.own_name())), ChatKind::Notes);
-        }
-        let phone = contact["e164"].id().map(|digits| format!("+{digits}"));
-        let name = full_name(&contact["nickname"], "given", "family")
-            .or_else(|| full_name(contact, "systemGivenName", "systemFamilyName"))
-            .or_else(|| full_name(contact, "profileGivenName", "profileFamilyName"))
-            .or_else(|| contact["username"].id())
-            .or_else(|| group["snapshot"]["title"]["title"].id())
-            .or(phone.clone())
-            .or_else(|| value["releaseNotes"].is_object().then(|| RELEASE_NOTES.to_owned()));
-        let unnamed = if group.is_object() { UNNAMED_GROUP } else { UNKNOWN_CONTACT };
-        let id = contact["aci"].id().or(phone).or_else(|| value["id"].id()).unwrap_or_default();
-        (
-            Person::new(&id, Some(name.as_deref().unwrap_or(unnamed))),
-            if group.is_object() { ChatKind::Group } else { ChatKind::Direct },
-        )
     }
 
     /// Returns the number and the name of a chat, and reports a new one.
@@ -139,7 +102,7 @@ impl Signal {
     ) -> (usize, Option<String>) {
         let number = self.chats.len();
         let chat = self.chats.entry(id).or_insert_with(|| {
-            let (with, kind) = recipient.as_ref().and_then(|id| self.recipients.get(id)).cloned().unzip();
+            let (with, kind) = recipient.as_ref().and_then(|id| self.people.find(id)).cloned().unzip();
             let (id, name) = with.map(|with| (with.id, with.name)).unzip();
             let has_stand_in = name.as_deref().is_some_and(|name| UNNAMED.contains(&name));
             // The lasting id of a group is a secret, which new versions leave out.
@@ -153,23 +116,9 @@ impl Signal {
         chat.clone()
     }
 
-    fn person(&self, id: &Value) -> Option<Person> {
-        let id = id.id()?;
-        let known = self.recipients.get(&id).map(|(person, _)| person.clone());
-        Some(known.unwrap_or_else(|| Person::new(&id, Some(UNKNOWN_CONTACT))))
-    }
-
-    fn own_name(&self) -> &str {
-        self.own_name.as_deref().unwrap_or("You")
-    }
-
-    /// Returns the name of an account. The user's own account is the one whose id the export lacks.
-    fn name_of_account(&self, id: &Value) -> Option<String> {
-        Some(self.names.get(id.text()?).map_or(self.own_name(), String::as_str).to_owned())
-    }
-
     fn message(&mut self, item: &Value, out: &mut VecDeque<Record>) -> Result<Message, Cause> {
-        let (author, chat) = self.person(&item["authorId"]).zip(item["chatId"].id()).ok_or(Cause::Unknown)?;
+        let (author, chat) =
+            self.people.person(&item["authorId"]).zip(item["chatId"].id()).ok_or(Cause::Unknown)?;
         // An edit has a time of its own. The first version identifies the message, and says when it was sent.
         let first = item["revisions"].items().next();
         let sent = &first.unwrap_or(item)["dateSent"];
@@ -180,7 +129,7 @@ impl Signal {
         if let Some(update) = item.get("updateMessage") {
             // An event can have the time of the message that caused it.
             message.key = MessageKey::of(&[&own_key.0, events::name(update).as_bytes()]);
-            return Ok(message.into_event(self.events(update, &author.name, chat_name)));
+            return Ok(message.into_event(self.people.events(update, &author.name, chat_name)));
         }
         message.edited = first.map(|_| time(item["dateSent"].integer()).unwrap_or(message.time));
         message.note(Remark::EarlierVersion, item["revisions"].items().len());
@@ -200,7 +149,7 @@ impl Signal {
     }
 
     fn add_quote(&mut self, message: &mut Message, quote: &Value) {
-        let Some(author) = self.person(&quote["authorId"]) else { return };
+        let Some(author) = self.people.person(&quote["authorId"]) else { return };
         let target = key(&author, &quote["targetSentTimestamp"]);
         message.reply_to = target.map(|key| self.first_versions.get(&key).copied().unwrap_or(key));
         let mut text = self.text(quote);
@@ -267,7 +216,7 @@ impl Signal {
     fn text(&mut self, message: &Value) -> StyledText {
         let long = self.long_text(&message["longText"]);
         let body = long.as_deref().or(message["text"]["body"].text()).unwrap_or_default();
-        text::styled(body, &message["text"]["bodyRanges"], |id| self.name_of_account(id))
+        text::styled(body, &message["text"]["bodyRanges"], |id| self.people.name_of_account(id))
     }
 
     fn long_text(&mut self, pointer: &Value) -> Option<String> {
@@ -321,10 +270,6 @@ fn contact_card(contact: &Value) -> String {
         .chain([joined(values("email"), "\n")])
         .chain(contact["address"].items().map(address));
     lines.flatten().collect::<Vec<_>>().join("\n")
-}
-
-fn full_name(value: &Value, given: &str, family: &str) -> Option<String> {
-    joined([&value[given], &value[family]], " ").as_deref().map(short_name)
 }
 
 fn hash_of(file: &Entry) -> io::Result<Vec<u8>> {

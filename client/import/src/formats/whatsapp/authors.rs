@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use super::body::{sender_and_text, visible};
+use super::line::{sender_and_text, visible};
 use crate::limits::{MAX_NAME, MAX_NAMES};
 
 /// Minimum number of words in lower case with which a supposed name is a sentence, if it has "you", or occurs once and begins with a

@@ -1,7 +1,7 @@
 //! What follows the head of a message.
 
 use super::authors::Authors;
-use super::head::is_mark;
+use super::line::{is_blank, sender_and_text, trim, visible};
 use super::words::{says_call, says_deleted, says_edited};
 use crate::event::Event;
 use crate::files::Files;
@@ -139,19 +139,6 @@ pub(crate) fn attached_name(line: &str) -> Option<&str> {
     name_at_end(text).map(|(name, _)| name).or_else(|| name_in_front(text))
 }
 
-/// Divides what follows a head. Returns `None` for an event without a sender.
-pub(super) fn sender_and_text(rest: &str) -> Option<(&str, &str)> {
-    let first = rest.lines().next()?;
-    let (colon, _) = first
-        .match_indices(':')
-        .find(|(at, _)| first[at + 1..].chars().next().is_none_or(char::is_whitespace))?;
-    let (sender, text) = (&rest[..colon], &rest[colon + 1..]);
-    // The colon in `Ann created group "Plan: garden"` is within quotation marks.
-    let quotes = |text: &str| text.matches(['"', '“', '”', '„', '«', '»', '「', '」']).count();
-    (quotes(sender) % 2 == 0 || quotes(text) % 2 == 0)
-        .then(|| (sender, text.strip_prefix([' ', '\u{a0}']).unwrap_or(text)))
-}
-
 fn person(sender: &str) -> Person {
     // `~` says that the name is not from the address book.
     let name = visible(sender).replace(char::is_whitespace, " ").replace('\u{2011}', "-");
@@ -221,16 +208,4 @@ fn is_poll(text: &str) -> bool {
         text.lines().rev().map(|line| Some(trim(enclosed_end(line, '(', ')')?.0).split_once(':')?.0));
     text.lines().next().is_some_and(|first| trim(first).ends_with(':') && !first.contains(char::is_lowercase))
         && matches!((labels.next(), labels.next()), (Some(Some(one)), Some(Some(other))) if one == other)
-}
-
-fn is_blank(letter: char) -> bool {
-    letter.is_whitespace() || is_mark(letter)
-}
-
-fn trim(text: &str) -> &str {
-    text.trim_matches(is_blank)
-}
-
-pub(super) fn visible(text: &str) -> String {
-    trim(text).replace(is_mark, "")
 }

@@ -4,8 +4,8 @@ use std::collections::{BTreeMap, VecDeque};
 
 use jiff::civil::{Date, DateTime, Time};
 
-use super::body::sender_and_text;
 use super::head::{Form, Head};
+use super::line::sender_and_text;
 use super::words::first_hour;
 use crate::error::ExportError;
 use crate::options::{DateOrder, DateReading, Options};

@@ -1,6 +1,6 @@
 //! The date and time with which a message begins.
 
-use super::body::sender_and_text;
+use super::line::{is_mark, sender_and_text};
 use super::words::is_part_of_day;
 
 /// Maximum length of a head, bytes.
@@ -146,11 +146,6 @@ pub(crate) fn begins_chat(start: &str) -> bool {
 /// Returns whether a line looks like the beginning of a message.
 pub(crate) fn is_head(line: &str) -> bool {
     Head::parse(line).is_some_and(|head| head.is_convincing())
-}
-
-/// Returns whether a character is an invisible mark of direction or byte order.
-pub(crate) fn is_mark(letter: char) -> bool {
-    matches!(letter, '\u{61c}' | '\u{200e}' | '\u{200f}' | '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}' | '\u{feff}')
 }
 
 /// Returns the numbers of a text that begins with one, each with what follows it.

@@ -8,10 +8,12 @@ mod body;
 mod chat;
 mod dates;
 mod head;
+mod line;
 mod survey;
 mod words;
 
 pub(crate) use body::attached_name;
 pub(super) use chat::WhatsApp;
 pub(super) use head::begins_chat;
-pub(crate) use head::{is_head, is_mark};
+pub(crate) use head::is_head;
+pub(crate) use line::is_mark;

@@ -1,6 +1,6 @@
 //! What only its words tell from typed text. In other languages it stays in the text.
 
-use super::head::is_mark;
+use super::line::is_mark;
 use crate::record::short_name;
 
 const DELETED: &str = "This message was deleted|You deleted this message|Se eliminó este mensaje|Este mensaje fue eliminado|\
