@@ -530,6 +530,8 @@ export async function play(script) {
     console.log(error);
     for (const [at, {page, problems}] of people.entries()) {
       console.log(people[at].name, problems.slice(0, 5));
+      // The screenshot is deleted with the test's folder, so the log of a CI run has nothing but this text.
+      if (page) console.log((await page.innerText('body', {timeout: 2000}).catch(String)).slice(0, 2000));
       await page
         ?.screenshot({path: join(process.env.PICTURES ?? setup.folder, `failed-${people[at].name}.png`)})
         .catch(() => undefined);
