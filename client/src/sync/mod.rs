@@ -175,17 +175,12 @@ fn at_relay<'a>(
 ) -> BoxFuture<'a, Result<SyncReport, ClientError>> {
     Box::pin(async move {
         let is_short = matches!(until, Until::Idle { .. });
-        let mut ended = Box::pin(everything(context, emitter, until.clone(), wait)).await;
-        if let Err(ClientError::Refused { reason: Refusal::UnknownAccount, .. }) = &ended {
-            Box::pin(register::register_again(&context.vault, &context.relay, &context.owner, None)).await?;
-            tell_registered_again(context, emitter).await;
-            ended = Box::pin(everything(context, emitter, until.clone(), wait)).await;
-        }
+        let mut ended = Box::pin(despite_lost_account(context, emitter, &until, wait)).await;
         if let Err(ClientError::Refused { reason: Refusal::Unauthenticated, .. }) = &ended
             && account_chain::restore_lost_events(context).await?
         {
             // The relay had lost the event that added this device.
-            ended = Box::pin(everything(context, emitter, until, wait)).await;
+            ended = Box::pin(despite_lost_account(context, emitter, &until, wait)).await;
         }
         let fault = match &ended {
             Err(ClientError::Refused { reason: Refusal::DeviceRevoked, .. }) => DeviceFault::Revoked,
@@ -216,6 +211,41 @@ fn at_relay<'a>(
         tx.commit().await?;
         Err(fault.into())
     })
+}
+
+/// Runs [`everything`], and registers the account again if the relay has lost it. A sync that stays connected does so after every
+/// restore, and keeps trying while the relay is unavailable.
+async fn despite_lost_account(
+    context: &Context,
+    emitter: &Emitter,
+    until: &Until,
+    wait: UploadWait,
+) -> Result<(), ClientError> {
+    let (mut backoff, mut has_registered) = (Backoff::connection(), false);
+    loop {
+        let mut error = match Box::pin(everything(context, emitter, until.clone(), wait)).await {
+            Err(lost @ ClientError::Refused { reason: Refusal::UnknownAccount, .. }) => lost,
+            ended => return ended,
+        };
+        // There is a pause between two registrations, in case the relay forgets each of them at once.
+        if !std::mem::take(&mut has_registered) {
+            match Box::pin(register::register_again(&context.vault, &context.relay, &context.owner, None))
+                .await
+            {
+                Ok(()) => {
+                    tell_registered_again(context, emitter).await;
+                    has_registered = true;
+                    continue;
+                }
+                Err(failed) if failed.is_temporary() => error = failed,
+                Err(failed) => return Err(failed),
+            }
+        }
+        let Until::Cancelled(token) = until else { return Err(error) };
+        if !pause(emitter, token, &mut backoff, &error).await {
+            return Ok(());
+        }
+    }
 }
 
 /// Runs all parts of a sync until one of them ends.

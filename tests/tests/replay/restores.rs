@@ -52,6 +52,21 @@ fn members_heal_a_group_although_the_relay_has_lost_the_account_of_one() {
 }
 
 #[test]
+fn a_device_stays_connected_although_two_restores_lose_its_account() {
+    story(async |world| {
+        world.add_people("ada@a").await;
+        world.relay("a").back_up().await;
+        world.add_people("finn@a").await;
+        for _ in 0..2 {
+            world.relay("a").restore().await;
+            world.wait(60).await;
+        }
+        let group = world.group("ada", "finn").await;
+        world.all_hear_each_other("ada finn", &group).await;
+    });
+}
+
+#[test]
 fn two_branches_of_a_group_become_one_again() {
     story(async |world| {
         world.add_people("ada@a ben@a eva@a finn@a gus@a").await;
