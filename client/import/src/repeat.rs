@@ -38,6 +38,8 @@ pub struct Trace {
     id: u64,
     /// A hash of its text, or 0 if it has none.
     text: u64,
+    /// The same for the text that an earlier reader has stored, if that reader ended the author's name too early.
+    misread: Option<u64>,
     /// Hashes of its first line and of its last word.
     ends: [u32; 2],
     /// The size of its first file, or 0 if it has none.
@@ -67,6 +69,7 @@ impl Trace {
             minute: sent.as_second().div_euclid(60),
             id: hash(id),
             text: if lines.is_empty() { 0 } else { hash(&lines) },
+            misread: None,
             ends: [lines.first().copied(), last_word].map(|end| hash(end) as u32),
             file: file.unwrap_or(0),
             lines: count(lines.len().max(1)),
@@ -75,6 +78,14 @@ impl Trace {
             is_changed: false,
             is_received: false,
         }
+    }
+
+    /// Adds what a reader made of its text that took the first colon in a name such as "Work: Ben" for the end of the name.
+    #[must_use]
+    pub fn written_by(self, author: &str, text: &str) -> Self {
+        let misread =
+            |(_, rest)| Self::new(&[], Timestamp::UNIX_EPOCH, &format!("{rest}: {text}"), None).text;
+        Self { misread: author.split_once(": ").map(misread), ..self }
     }
 
     /// Returns what no change of zone or date affects.
@@ -151,7 +162,8 @@ impl Exported {
         // Before ids and texts, which cannot tell equal messages of one minute apart after one of them was edited.
         pairs.by_neighbours(|new, old| new.is_changed || new.text == old.text && !new.has_other_file(old));
         pairs.by_id(all, &by_id, Pairs::fits);
-        pairs.by_text(&by_text);
+        pairs.by_text(&by_text, |new| Some(new.text));
+        pairs.by_text(&by_text, |new| new.misread);
         pairs.by_neighbours(Trace::may_replace);
         pairs.by_id(all, &by_id, |_, _, _| true);
         pairs.by_beginning();
@@ -359,14 +371,15 @@ impl Pairs<'_> {
     }
 
     /// Pairs messages with the same text and time, in their order.
-    fn by_text(&mut self, index: &Index) {
+    fn by_text(&mut self, index: &Index, text_of: fn(&Trace) -> Option<u64>) {
         // For each run of equal messages, the number of those at its beginning that are taken.
         let mut skipped = vec![0_u32; self.old.len()];
         for attempt in 0..SHIFTS_TRIED {
             for new in self.unpaired() {
                 let trace = &self.new.traces[new];
+                let Some(text) = text_of(trace) else { continue };
                 let Some(minute) = self.minutes(new).nth(attempt).flatten() else { continue };
-                let range = index.range(self.old, |it| (it.text, it.minute), (trace.text, minute));
+                let range = index.range(self.old, |it| (it.text, it.minute), (text, minute));
                 let Some(skipped) = skipped.get_mut(range.start).filter(|_| !range.is_empty()) else {
                     continue;
                 };

@@ -72,6 +72,7 @@ impl Converter {
                 place: self.place.clone(),
                 id: self.id(&message.key, parts.len() as u64),
                 origin: Origin { author: author.clone(), ..common.origin.clone() },
+                author_id: message.sender.as_ref().map(|sender| label(&sender.id)),
                 is_own,
                 kind: if message.kind == Kind::System { MessageKind::Room } else { MessageKind::Text },
                 sent,

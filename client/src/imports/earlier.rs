@@ -174,7 +174,8 @@ async fn read_traces(export: &ChatExport, mut chat: Converter) -> Result<Exporte
             let is_media = matches!(message.kind, Kind::File | Kind::Omitted);
             for (part, files) in chat.convert(&common, message) {
                 let (text, file) = (part.text.unwrap_or_default(), files.first().and_then(|file| file.size));
-                let mut trace = Trace::new(part.id.as_bytes(), timestamp(part.sent), &text, file);
+                let mut trace = Trace::new(part.id.as_bytes(), timestamp(part.sent), &text, file)
+                    .written_by(part.origin.author.as_deref().unwrap_or_default(), &text);
                 (trace.is_changed, trace.is_media) = (is_changed, is_media);
                 traces.push(trace);
             }

@@ -40,6 +40,14 @@ fn pair(old: &[&str], new: &[&str]) -> Vec<Option<u32>> {
 }
 
 #[test]
+fn a_message_is_found_whose_author_was_cut_at_a_colon() {
+    let trace = |id: u8, text| Trace::new(&[id], Timestamp::UNIX_EPOCH, text, None);
+    let old = [trace(0, "Cleo: yes"), trace(1, "Ben: yes"), trace(2, "Ben: no")];
+    let new = [(3, "Work: Ben"), (4, "Work: Dan")].map(|(id, name)| trace(id, "yes").written_by(name, "yes"));
+    assert_eq!(Exported::new(new.into(), TimeZone::UTC).pair(&old, old.len()).stored, [Some(1), None]);
+}
+
+#[test]
 fn an_edited_or_deleted_message_is_found() {
     let old = ["10:00 - Ann: at seven", "10:00 - Ben: fine", "10:01 - Ann: oops"];
     let new = [

@@ -70,6 +70,8 @@ pub(crate) struct ForeignMessage {
     pub(crate) place: Place,
     pub(crate) id: MessageId,
     pub(crate) origin: Origin,
+    /// The id of its author in the other program. It is not stored.
+    pub(crate) author_id: Option<String>,
     pub(crate) is_own: bool,
     pub(crate) kind: MessageKind,
     pub(crate) sent: Millis,
@@ -98,6 +100,7 @@ impl ForeignMessage {
             },
             id: message.id?,
             origin,
+            author_id: None,
             is_own: message.direction == Direction::Out,
             kind: message.kind,
             sent: message.sent,

@@ -56,6 +56,7 @@ impl Earlier {
                 edited: row.get::<_, Option<i64>>("edited")?.map(|edited| Millis(edited.unsigned_abs())),
                 forwarded,
                 place: again.place.clone(),
+                author_id: again.author_id.clone(),
                 ..*again
             };
             Ok(Some(Self { message, present_files: row.get::<_, u32>("present")? as usize }))
@@ -114,8 +115,10 @@ impl Earlier {
 impl ForeignMessage {
     /// Takes the author, the time and the references of another version.
     fn correct_details(&mut self, again: &Self) {
+        // A stand-in never replaces a name, but it does replace the bare id that release 0.3.0 has stored.
+        let loses_name = again.reading().has_stand_in && self.origin.author != again.author_id;
         // Who the user is was answered in the first import.
-        if again.kind != self.kind || again.is_own == self.is_own && !again.reading().has_stand_in {
+        if again.kind != self.kind || again.is_own == self.is_own && !loses_name {
             (self.is_own, self.kind) = (again.is_own, again.kind);
             self.origin.author.clone_from(&again.origin.author);
         }
