@@ -16,6 +16,7 @@ mod growth;
 mod import_laws;
 mod imports;
 mod imports_again;
+mod imports_released;
 mod invite_links;
 mod messages;
 mod move_commands;
