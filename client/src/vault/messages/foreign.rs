@@ -87,7 +87,7 @@ pub(crate) struct ForeignMessage {
 }
 
 impl ForeignMessage {
-    /// Converts a line of an own export, if it is such a message.
+    /// Converts a line of a Posthouse export. Returns `None` unless the message was imported from another messenger.
     pub(crate) fn of_export(message: &Message, source: Source) -> Option<Self> {
         let origin = Origin { quoted_author: None, ..message.origin.clone()? };
         let (text, files) = imports::text_and_files(message);
