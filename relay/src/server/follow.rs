@@ -9,7 +9,7 @@ use posthouse_relay_services::cluster::tls::NodeTls;
 use posthouse_relay_store::{LeaseHolder, Part};
 use tokio::sync::watch;
 
-/// Interval between two looks at the lease.
+/// Interval between two looks at the lease while there is no link to its holder.
 pub(super) const POLL: Duration = Duration::from_millis(100);
 /// Pause after an error of the database.
 pub(super) const RETRY: Duration = Duration::from_millis(500);

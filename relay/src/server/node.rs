@@ -34,8 +34,10 @@ use super::{listen, tasks};
 
 /// Pause after this node was the owner or failed to become it, so that another one comes first.
 const YIELD: Duration = Duration::from_secs(1);
-/// Interval at which a node records that it runs, and looks for new keys.
+/// Interval at which a node records that it runs, looks for new keys, and reads the lease of an owner to which it has a link.
 const REPORT: Duration = Duration::from_secs(1);
+/// First pause between two looks at the lease after the link has ended. An owner that hands over frees the lease a moment later.
+const FIRST_POLL: Duration = Duration::from_millis(10);
 /// Maximum time that the start waits for an owner. After it the node runs, but is not ready.
 const START_TIMEOUT: Duration = Duration::from_secs(30);
 /// Time for which a new node leaves a database alone that may be a restored copy. In this time other nodes can put back
@@ -222,7 +224,7 @@ impl ClusterNode {
         not_before: &mut Instant,
     ) -> Result<Option<Lease>, StoreError> {
         let mut candidate = self.connect().await?;
-        let (mut files, mut files_due) = (0, Instant::now());
+        let (mut files, mut files_due, mut pause) = (0, Instant::now(), POLL);
         loop {
             let now = candidate.holder().await?;
             holder.send_if_modified(|before| std::mem::replace(before, now.clone()) != now);
@@ -234,6 +236,8 @@ impl ClusterNode {
                     Box::pin(key_files::exchange(&self.process.settings.data, &stored, &mut candidate))
                         .await?;
                     files = stored.len();
+                    // Putting back keys ends the lease.
+                    continue;
                 }
             }
             if now.as_ref().is_some_and(|holder| holder.node != self.name) {
@@ -243,7 +247,16 @@ impl ClusterNode {
             if now.is_none() && Instant::now() >= *not_before {
                 return candidate.acquire().await;
             }
-            sleep(POLL).await;
+            // An owner that gives up the lease also ends its links. Frequent reads by all nodes before that would only load its database.
+            if let Some((_, ended)) =
+                self.routes.owner().route(Instant::now()).await.filter(|_| now.is_some())
+            {
+                let _ = timeout(candidate.lease_left().min(REPORT), ended.cancelled()).await;
+                pause = FIRST_POLL;
+            } else {
+                sleep(pause).await;
+                pause = POLL.min(pause * 2);
+            }
         }
     }
 

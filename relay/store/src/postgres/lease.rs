@@ -50,6 +50,7 @@ pub struct Candidate {
     database: Postgres,
     server: Server,
     node: String,
+    lease_left: Duration,
 }
 
 /// The address of the primary. It contains the password, so it is not shown.
@@ -84,6 +85,7 @@ impl Candidate {
             database: database.clone(),
             server: Server(Box::new(server)),
             node: node.to_owned(),
+            lease_left: Duration::ZERO,
         };
         // A commit that waits for a standby keeps its locks. Those behind it must not use up the connections.
         candidate.ask("connect", Query::new("SET lock_timeout = '3s'")).await?;
@@ -101,16 +103,23 @@ impl Candidate {
     /// # Errors
     /// The database fails, the store is not in it, or nobody has the lease and this program is too old for it.
     pub async fn holder(&mut self) -> Result<Option<LeaseHolder>, StoreError> {
-        let row = self
-            .ask("read the lease", Query::new("SELECT state, until > now(), node, term, version FROM lease"))
-            .await?;
+        let text = "SELECT state, CAST(ceil(1000 * extract(epoch FROM greatest(until, now()) - now())) AS BIGINT), \
+                    node, term, version FROM lease";
+        let row = self.ask("read the lease", Query::new(text)).await?;
         let row = row.ok_or_else(|| StoreError::damaged("there is no lease"))?;
         check_active(row.text(0)?)?;
-        match (row.number(1)? != 0, row.row_id(4)?) {
+        self.lease_left = Duration::from_millis(row.number(1)?);
+        match (!self.lease_left.is_zero(), row.row_id(4)?) {
             (true, _) => Ok(Some(LeaseHolder { node: row.text(2)?.to_owned(), term: row.row_id(3)? })),
             (false, version) if version > schema::VERSION => Err(schema::newer(version)),
             (false, _) => Ok(None),
         }
+    }
+
+    /// Returns the time that the lease had left when [`Candidate::holder`] last read it.
+    #[must_use]
+    pub fn lease_left(&self) -> Duration {
+        self.lease_left
     }
 
     /// Tries to acquire the lease. Returns `None` if another node has it.
