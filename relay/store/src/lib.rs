@@ -126,7 +126,7 @@ pub use self::rooms::forks::{Contradiction, Fork, KnownFork};
 pub use self::rooms::room::{Advance, CreateRoomOutcome, RoomRow, RoomState, StepOutcome};
 pub use self::rooms::statistics::RoomCount;
 pub use self::rooms::tickets::Invitation;
-pub use self::shards::receive::IfAhead;
+pub use self::shards::receive::{IfAhead, IfOnlySlots};
 pub use self::types::{
     AppendOutcome, ClaimOutcome, ExpiredCounts, Greeting, HelloOutcome, IncomingLaneId, KeyPackageStock,
     LaneId, LaneItem, LaneStatus, MailboxItem, RegisterOutcome, Session, SessionOutcome, StockedKeyPackage,

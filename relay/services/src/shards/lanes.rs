@@ -9,7 +9,10 @@ use axum::extract::{Path, State};
 use axum::http::StatusCode;
 use axum::response::{IntoResponse as _, Response};
 use bytes::Bytes;
-use posthouse_relay_store::{IfAhead, Parcel, ParcelSeq, Part};
+use futures::StreamExt as _;
+use futures::future::BoxFuture;
+use futures::stream::FuturesOrdered;
+use posthouse_relay_store::{IfAhead, IfOnlySlots, Parcel, ParcelSeq, Part, StoreError};
 use posthouse_spec::Cbor as _;
 use posthouse_spec::client::socket::EphemeralPush;
 use tokio::sync::mpsc;
@@ -22,12 +25,18 @@ use crate::error::ApiResult;
 pub(super) const ROUTE: &str = "/lane/{receiver}/{after}";
 /// Time for which acknowledgements are collected. Only revocations and the ends of epochs wait for them.
 const ACK_PAUSE: Duration = Duration::from_millis(50);
+/// Maximum batches of parcels that a lane has queued in the store. With two, a message need not wait behind slots that are in no hurry.
+const MAX_QUEUED: usize = 2;
+
+/// Batches of parcels that are queued in the store. Each resolves to its parcels, and the number of them that were applied.
+type Queued<'a> = FuturesOrdered<BoxFuture<'a, (Vec<Parcel>, Result<usize, StoreError>)>>;
 
 /// Applies what another part sends, for as long as this part runs.
 pub(super) async fn pull(exchange: Arc<Exchange>, from: Part) {
     let (to, mut last) = (exchange.store.layout().part, String::new());
     loop {
-        let ended = receive(&exchange, from).await;
+        let mut queued = Queued::new();
+        let ended = receive(&exchange, from, &mut queued).await;
         if from == Part::OWNER {
             exchange.catch_up.set_linked(false);
         }
@@ -37,13 +46,15 @@ pub(super) async fn pull(exchange: Arc<Exchange>, from: Part) {
         }
         exchange.store.outages().set_interruption(from, (!why.is_empty()).then(|| why.clone()));
         last = why;
+        // These still move the lane, and the next stream must begin behind them.
+        queued.count().await;
         sleep(RETRY).await;
     }
 }
 
 /// Applies the frames of one stream.
-async fn receive(exchange: &Exchange, from: Part) -> anyhow::Result<()> {
-    let Exchange { store, routes, ephemerals, catch_up, .. } = exchange;
+async fn receive<'a>(exchange: &'a Exchange, from: Part, queued: &mut Queued<'a>) -> anyhow::Result<()> {
+    let Exchange { store, routes, ephemerals, catch_up, clock, .. } = exchange;
     let (mut position, (acks, body)) = (store.last_received(from), channel());
     let path = format!("/lane/{}/{}", store.layout().part.0, position.0);
     let (body, ended) = routes.open(from, &path, body).await?;
@@ -53,6 +64,7 @@ async fn receive(exchange: &Exchange, from: Part) -> anyhow::Result<()> {
     }
     let (mut reader, mut ack_due, mut ended) =
         (FrameReader::new(body), None, std::pin::pin!(ended.cancelled()));
+    let mut queued_through = position;
     loop {
         let frames = tokio::select! {
             biased;
@@ -62,7 +74,21 @@ async fn receive(exchange: &Exchange, from: Part) -> anyhow::Result<()> {
                 ack_due = acks.try_send(encode([Frame::Ack(position)])).err().map(|_| Instant::now() + ACK_PAUSE);
                 continue;
             }
-            frames = reader.next() => frames,
+            Some((mut parcels, applied)) = queued.next() => {
+                let applied = applied?;
+                position = parcels[..applied].last().map_or(position, |last| last.seq);
+                if applied < parcels.len() {
+                    // Later batches find the lane at another position, so the store leaves them too.
+                    while let Some((later, _)) = queued.next().await {
+                        parcels.extend(later);
+                    }
+                    catch_up_and_apply(exchange, from, position, &parcels[applied..]).await?;
+                    position = queued_through;
+                }
+                ack_due.get_or_insert_with(|| Instant::now() + ACK_PAUSE);
+                continue;
+            }
+            frames = reader.next(), if queued.len() < MAX_QUEUED => frames,
         };
         let Some(frames) = frames else { return Ok(()) };
         let mut parcels = Vec::with_capacity(frames.len());
@@ -76,26 +102,34 @@ async fn receive(exchange: &Exchange, from: Part) -> anyhow::Result<()> {
             }
         }
         if let Some(last) = parcels.last() {
-            apply(exchange, from, position, &parcels).await?;
-            position = last.seq;
-            ack_due.get_or_insert_with(|| Instant::now() + ACK_PAUSE);
+            let after = std::mem::replace(&mut queued_through, last.seq);
+            // Whoever catches up waits for the end of the owner's lane.
+            let may_wait = queued.is_empty() && from != Part::OWNER;
+            let if_only_slots = if may_wait { IfOnlySlots::Wait } else { IfOnlySlots::Commit };
+            queued.push_back(Box::pin(async move {
+                let applied = store
+                    .receive_parcels(clock(), (from, after), &parcels, IfAhead::Pause, if_only_slots)
+                    .await;
+                (parcels, applied)
+            }));
         }
     }
 }
 
-async fn apply(exchange: &Exchange, from: Part, after: ParcelSeq, parcels: &[Parcel]) -> anyhow::Result<()> {
+/// Applies parcels that were ahead of this shard's copy of a room.
+async fn catch_up_and_apply(
+    exchange: &Exchange,
+    from: Part,
+    after: ParcelSeq,
+    parcels: &[Parcel],
+) -> anyhow::Result<()> {
     let Exchange { store, catch_up, clock, .. } = exchange;
-    let (applied, rest) =
-        parcels.split_at(store.receive_parcels(clock(), (from, after), parcels, IfAhead::Pause).await?);
-    if rest.is_empty() {
-        return Ok(());
-    }
     // The owner's lane does not pause, so it must be at another position. It would also wait for itself here.
     anyhow::ensure!(from != Part::OWNER && store.layout().is_shard(), "an earlier stream has moved the lane");
     catch_up.now().await;
-    let after = applied.last().map_or(after, |last| last.seq);
-    let count = store.receive_parcels(clock(), (from, after), rest, IfAhead::Apply).await?;
-    (count == rest.len()).then_some(()).context("an earlier stream has moved the lane")
+    let count =
+        store.receive_parcels(clock(), (from, after), parcels, IfAhead::Apply, IfOnlySlots::Commit).await?;
+    (count == parcels.len()).then_some(()).context("an earlier stream has moved the lane")
 }
 
 /// Opens the stream to another part.

@@ -16,6 +16,7 @@ use crate::engine::parts::lanes::{Parcel, ParcelSeq};
 use crate::engine::parts::layout::Part;
 use crate::engine::tx::Tx;
 use crate::engine::welcomes;
+use crate::engine::writer::Run;
 use crate::handle::Store;
 use crate::types::WakeEvent;
 
@@ -26,6 +27,16 @@ pub enum IfAhead {
     Pause,
     /// Apply it, because this shard has caught up with the owner's lane since the parcel was made.
     Apply,
+}
+
+/// What to do with parcels that contain only slots.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum IfOnlySlots {
+    /// Apply them at once, after all jobs that were queued before.
+    Commit,
+    /// Wait a moment for a transaction to join, as the slots of this part's own devices do. They run first in that transaction, so no
+    /// earlier parcels of the lane may still be queued.
+    Wait,
 }
 
 impl Store {
@@ -40,6 +51,7 @@ impl Store {
         (from, after): (Part, ParcelSeq),
         parcels: &[Parcel],
         if_ahead: IfAhead,
+        if_only_slots: IfOnlySlots,
     ) -> Result<usize, StoreError> {
         let decoded = parcels.iter().map(|parcel| Ok((parcel.seq, decode(&parcel.body)?)));
         let parcels: Vec<_> = decoded.collect::<Result<_, posthouse_spec::Malformed>>().map_err(|fault| {
@@ -48,10 +60,16 @@ impl Store {
         let changes = || parcels.iter().flat_map(|(_, changes)| changes);
         let needs = changes().filter_map(Change::room).fold(Needs::default(), Needs::room).with_slots();
         let may_pause = if_ahead == IfAhead::Pause && from != Part::OWNER && self.layout().is_shard();
-        let job = self.queue_weighted(changes().count(), needs, move |tx| {
-            Box::pin(async move { tx.receive_parcels(now, (from, after), parcels, may_pause).await })
-        });
-        job.await.await
+        let may_wait = if_only_slots == IfOnlySlots::Wait
+            && changes().all(|change| matches!(change, Change::Slot { .. }));
+        let weight = changes().count();
+        let run: Run<usize> =
+            Box::new(move |tx| Box::pin(tx.receive_parcels(now, (from, after), parcels, may_pause)));
+        if may_wait {
+            self.queue_slots(weight, needs, run).await
+        } else {
+            self.queue_weighted(weight, needs, run).await.await
+        }
     }
 
     /// Checks from memory whether this part knows a room in an epoch or a later one.
@@ -106,7 +124,13 @@ impl Store {
             let parcels = self.parcels(to, after).await?;
             let Some(last) = parcels.last() else { return Ok(has_carried) };
             receiver
-                .receive_parcels(now, (from, receiver.last_received(from)), &parcels, IfAhead::Apply)
+                .receive_parcels(
+                    now,
+                    (from, receiver.last_received(from)),
+                    &parcels,
+                    IfAhead::Apply,
+                    IfOnlySlots::Commit,
+                )
                 .await?;
             self.acknowledge_parcels(to, last.seq)?;
             (after, has_carried) = (last.seq, true);

@@ -14,7 +14,7 @@ use rand::{RngExt as _, SeedableRng as _};
 
 use super::shards::Split;
 use super::support::*;
-use crate::{IfAhead, InboundItem, OpenEnd, Part, SubmitOutcome};
+use crate::{IfAhead, IfOnlySlots, InboundItem, OpenEnd, Part, SubmitOutcome};
 
 const PEOPLE: usize = 6;
 /// The sender that stands for another relay.
@@ -162,7 +162,9 @@ impl Simulation {
         let mut parcels = from.parcels(receiver, to.last_received(sender)).await.unwrap();
         parcels.truncate(self.rng.random_range(1..8));
         let if_ahead = if self.without == Without::Pausing { IfAhead::Apply } else { IfAhead::Pause };
-        to.receive_parcels(NOW, (sender, to.last_received(sender)), &parcels, if_ahead).await.unwrap();
+        to.receive_parcels(NOW, (sender, to.last_received(sender)), &parcels, if_ahead, IfOnlySlots::Commit)
+            .await
+            .unwrap();
         if self.rng.random_bool(0.8) {
             from.acknowledge_parcels(receiver, to.last_received(sender)).unwrap();
         }

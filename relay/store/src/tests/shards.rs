@@ -9,7 +9,7 @@ use posthouse_spec::slot::SlotKind;
 use posthouse_spec::{Epoch, SlotChange, SlotTag, SlotVersion};
 
 use super::support::*;
-use crate::{Deletion, IfAhead, Layout, ParcelSeq, Part, Store, SubmitOutcome};
+use crate::{Deletion, IfAhead, IfOnlySlots, Layout, ParcelSeq, Part, Store, SubmitOutcome};
 
 /// All parts of a store, and local people who are at the shards 1, 2, 3 and so on, in turns.
 pub(super) struct Split {
@@ -121,6 +121,37 @@ async fn a_lane_to_a_shard_that_is_down_has_a_quota() {
 }
 
 #[tokio::test]
+async fn slots_from_another_shard_wait_for_a_transaction_and_keep_their_place_on_the_lane() {
+    let split = Split::with_chat(Quotas::default()).await;
+    let [sender, receiver] = [0, 1].map(|person| &split.shard_of(person).store);
+    let receive = |after, parcels, if_only_slots| {
+        receiver.receive_parcels(NOW, (Part(1), after), parcels, IfAhead::Pause, if_only_slots)
+    };
+    let stored_slot = async || {
+        receiver.settle().await.unwrap();
+        receiver.slots_after(split.people[1].who, SlotChange(0), 9).await.unwrap().remove(0).body.to_vec()
+    };
+    let start = receiver.last_received(Part(1));
+    assert!(sender.put_slot(NOW, split.people[0].who, slot(1, "read")).await.unwrap());
+    split.send(0, 1, "hello").await;
+    assert!(sender.put_slot(NOW, split.people[0].who, slot(2, "seen")).await.unwrap());
+    let parcels = sender.parcels(Part(2), start).await.unwrap();
+
+    let (receipt, message) = tokio::join!(
+        biased;
+        receive(start, &parcels[..1], IfOnlySlots::Wait),
+        receive(parcels[0].seq, &parcels[1..2], IfOnlySlots::Commit),
+    );
+    assert_eq!([receipt.unwrap(), message.unwrap()], [1, 1]);
+    assert_eq!(split.mail(1).await, ["a.example e0 hello"]);
+    assert_eq!(stored_slot().await, b"read");
+
+    // They do not wait for ever if no transaction comes.
+    assert_eq!(receive(parcels[1].seq, &parcels[2..], IfOnlySlots::Wait).await.unwrap(), 1);
+    assert_eq!(stored_slot().await, b"seen");
+}
+
+#[tokio::test]
 async fn a_block_and_a_closed_room_are_answered_when_they_are_in_effect() {
     let split = Split::with_chat(Quotas::default()).await;
     let (owner, [one, other]) = (&split.owner().store, [0, 1].map(|person| split.people[person].who.account));
@@ -220,7 +251,10 @@ async fn a_shard_from_an_older_copy_is_noticed_at_both_ends_and_draining_mends_i
     assert!(other.acknowledge_parcels(Part(1), one.last_received(Part(2))).is_err());
     let parcels = one.parcels(Part(2), ParcelSeq(0)).await.unwrap();
     assert_eq!(
-        other.receive_parcels(NOW, (Part(1), ParcelSeq(0)), &parcels, IfAhead::Apply).await.unwrap(),
+        other
+            .receive_parcels(NOW, (Part(1), ParcelSeq(0)), &parcels, IfAhead::Apply, IfOnlySlots::Commit)
+            .await
+            .unwrap(),
         0
     );
     split.drain().await;

@@ -8,6 +8,7 @@ use posthouse_spec::client::{Delivery, Down};
 use posthouse_spec::room::{Decided, Suite};
 
 use super::fixture::{Cluster, NODES};
+use super::link::Stall;
 use super::load::Load;
 use crate::api::DevicePair;
 use crate::api::device::{TestDevice, read};
@@ -49,7 +50,9 @@ async fn a_late_lane_of_the_owner_refuses_no_committer_and_lets_no_revoked_devic
         pair.alice.link_another().await?;
         owner.link.delay(LAG);
 
-        Box::pin(commit_and_send(&mut pair)).await?;
+        commit(&mut pair).await?;
+        send(&mut pair, 1, b"at once").await?;
+        receive(&mut pair, b"at once").await?;
         let DevicePair { mut alice, mut bob, mut at_alice, mut at_bob } = pair;
         let body = at_alice.seal(&mut alice.keys, b"after the revocation")?;
         alice.revoke().await?;
@@ -67,18 +70,60 @@ async fn a_late_lane_of_the_owner_refuses_no_committer_and_lets_no_revoked_devic
     .await
 }
 
-/// Alice commits, and sends in the new epoch as soon as she has the decision. Bob must get the commit first.
-async fn commit_and_send(DevicePair { alice, bob, at_alice, at_bob }: &mut DevicePair) -> Result<()> {
+#[tokio::test]
+async fn messages_that_overtake_their_commit_between_shards_arrive_after_it_and_in_order() -> Result<()> {
+    const TEXTS: [&[u8]; 3] = [b"one", b"two", b"three"];
+    Cluster::test_with_shards(2, 1, async |cluster| {
+        let holders = cluster.until_spread().await?;
+        let (owner, behind) = (&cluster.nodes[holders[0]], &cluster.nodes[holders[2]]);
+        let (alice, bob) =
+            (cluster.register(holders[1], "alice", 1).await?, cluster.register(holders[2], "bob", 2).await?);
+        let mut pair = Box::pin(DevicePair::of(alice, bob, RoomId::new([7; 32]), Suite::Classic)).await?;
+        owner.link.stall(Stall::Process(behind.process.pid()));
+        commit(&mut pair).await?;
+
+        // While Bob's shard stores his message, Alice's messages queue up there as separate batches.
+        behind.databases[0].delay(Duration::from_millis(300));
+        let body = pair.at_bob.seal(&mut pair.bob.keys, b"slow")?;
+        pair.bob.submit(&pair.at_bob, 1, body).await?;
+        for (number, text) in (1..).zip(TEXTS) {
+            send(&mut pair, number, text).await?;
+        }
+        ensure!(is_accepted(&mut pair.bob).await, "Bob's message was refused");
+        behind.databases[0].delay(Duration::ZERO);
+        owner.link.stall(Stall::Nobody);
+
+        for text in TEXTS {
+            receive(&mut pair, text).await?;
+        }
+        ensure!(!behind.process.has_logged(0, &["has moved the lane"])?, "the lane was interrupted");
+        Ok(())
+    })
+    .await
+}
+
+/// Lets Alice renew her leaf.
+async fn commit(DevicePair { alice, at_alice, .. }: &mut DevicePair) -> Result<()> {
     let commit = at_alice.renew(&mut alice.keys)?;
     let answer = alice.send_upload(&alice.sign_upload(at_alice, commit, Vec::new())?).await?.ok();
     at_alice.apply(&mut alice.keys, &read::<Decided>(&answer["decided"])?.commit)?;
-    let body = at_alice.seal(&mut alice.keys, b"at once")?;
-    alice.submit(at_alice, 1, body).await?;
+    Ok(())
+}
+
+/// Sends a message from Alice, which must be accepted.
+async fn send(DevicePair { alice, at_alice, .. }: &mut DevicePair, number: u64, text: &[u8]) -> Result<()> {
+    let body = at_alice.seal(&mut alice.keys, text)?;
+    alice.submit(at_alice, number, body).await?;
     ensure!(is_accepted(alice).await, "the committer was refused");
+    Ok(())
+}
+
+/// Lets Bob apply commits until his next message, which must have this text.
+async fn receive(DevicePair { bob, at_bob, .. }: &mut DevicePair, text: &[u8]) -> Result<()> {
     loop {
         match bob.next(|item| matches!(item, Delivery::Decided(_) | Delivery::Message(_))).await?.1 {
             Delivery::Decided(item) => drop(at_bob.apply(&mut bob.keys, &item.decided.commit)?),
-            Delivery::Message(item) if at_bob.open(&mut bob.keys, &item.body)?.content == b"at once" => {
+            Delivery::Message(item) if at_bob.open(&mut bob.keys, &item.body)?.content == text => {
                 return Ok(());
             }
             other => bail!("Bob got {other:?}"),
