@@ -121,7 +121,7 @@ async fn a_lane_to_a_shard_that_is_down_has_a_quota() {
 }
 
 #[tokio::test]
-async fn slots_from_another_shard_wait_for_a_transaction_and_keep_their_place_on_the_lane() {
+async fn slots_that_may_wait_keep_their_place_on_the_lane() {
     let split = Split::with_chat(Quotas::default()).await;
     let [sender, receiver] = [0, 1].map(|person| &split.shard_of(person).store);
     let receive = |after, parcels, if_only_slots| {
