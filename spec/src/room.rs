@@ -304,6 +304,8 @@ record! {
         /// Present if the account stays in the room, and has moved to this relay. The commit that
         /// removes the leaves must add the account with this home.
         -1 => home: Option<Domain>,
+        /// When the account left the group. Present if the claim answers an invitation to a successor.
+        -2 => left: Option<Millis>,
     }
 }
 

@@ -112,8 +112,13 @@ fn tell_inviters(db: &Connection, owner: &Owner, home: &NewHome) -> Result<(), V
         let account = home.account.id();
         let leaves = room.claims_of(&account).iter().map(|claim| claim.leaf_key).collect();
         let leaves = List::new(leaves).unwrap_or_default();
-        let claim =
-            LeaveClaim { room: request.room, account, leaves, home: Some(home.account.home().clone()) };
+        let claim = LeaveClaim {
+            room: request.room,
+            account,
+            leaves,
+            home: Some(home.account.home().clone()),
+            left: None,
+        };
         // With the claim, a plain member can invite the account again too.
         let readmit = Some(Card::Readmit(owner.device.sign(&claim))).filter(|card| {
             request.kind != RoomKind::Direct && home.keys.is_none() && card.to_plaintext().is_ok()

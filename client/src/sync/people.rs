@@ -27,6 +27,7 @@ use crate::model::person::Request;
 use crate::rooms::client_tx::ClientTx;
 use crate::rooms::inbound::decrypt::drain_with;
 use crate::rooms::members::join::join;
+use crate::rooms::members::leaving;
 use crate::rooms::members::welcome::{hint, is_own, is_theirs, predates_revocation};
 use crate::vault::delivery::outbox;
 use crate::vault::messages::deferred;
@@ -91,6 +92,12 @@ async fn process_request(
                 let Some(now) = now else { return Ok(false) };
                 request = now;
                 if request.answer == Answer::Asking {
+                    let mut tx = ClientTx::begin(context).await?;
+                    leaving::answer_invitation(&mut tx, &request)?;
+                    if tx.work {
+                        context.signals.want_work();
+                    }
+                    tx.commit().await?;
                     let shown = shown(context, &request).await?;
                     emitter.emit(Event::Request(shown)).await;
                 }

@@ -211,7 +211,7 @@ async fn compare(
 /// Returns the claim for a new leaf. Members accept it only if `leaves` names no leaf of the account's other devices.
 fn renewal_claim(owner: &Owner, room: &RoomId, leaves: List<PublicKey, MAX_DEVICES>) -> Signed<LeaveClaim> {
     let (account, home) = (owner.account.id(), Some(owner.alias.domain.clone()));
-    owner.device.sign(&LeaveClaim { room: *room, account, leaves, home })
+    owner.device.sign(&LeaveClaim { room: *room, account, leaves, home, left: None })
 }
 
 /// Sends the next few members a claim with which any of them can replace this device's leaf. If the user has left the room, and was

@@ -158,9 +158,9 @@ pub(super) async fn admit(
             let is_accepted = welcome::accept_if_admitted(&mut tx, &request.room)?;
             if let Verdict::Return(succession) = &verdict {
                 successors::put(tx.vault.db()?, &request.room, succession, None)?;
-                if !is_accepted {
-                    leaving::answer_invitation(&mut tx, &succession.previous, request)?;
-                }
+            }
+            if !is_accepted {
+                leaving::answer_invitation(&mut tx, request)?;
             }
             context.signals.want_work();
             if !is_accepted && !is_blocked {

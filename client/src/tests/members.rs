@@ -246,7 +246,7 @@ async fn nobody_lets_another_leave() {
     for account in [carol.context().owner.account.id(), owner.account.id()] {
         // In her name, and in his own name with another device's signature.
         let key = if account == owner.account.id() { &alice.context().owner.device } else { &owner.device };
-        let word = key.sign(&LeaveClaim { room, account, leaves: List::default(), home: None });
+        let word = key.sign(&LeaveClaim { room, account, leaves: List::default(), home: None, left: None });
         let item = bob.seals_anyway(&room, &MimiContent::leave(rand::random(), &word)).await;
         alice.events();
         alice.gets(&[hub.world().message(&item)]).await;

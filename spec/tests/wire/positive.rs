@@ -256,6 +256,11 @@ fn rooms(set: &mut VectorSet) {
     set.one("leave-claim", "an account leaves", &leave_claim());
     let moving = posthouse_spec::room::LeaveClaim { home: Some(domain("c.example")), ..leave_claim() };
     set.put("leave-claim/home", "leave-claim", "an account has moved", moving.to_cbor());
+    let answer = posthouse_spec::room::LeaveClaim {
+        left: Some(posthouse_spec::Millis(1_800_000_000_000)),
+        ..leave_claim()
+    };
+    set.put("leave-claim/left", "leave-claim", "an account had left before it was invited", answer.to_cbor());
     set.signed("signed-leave-claim", &leave_claim());
     let departures = Departures { claims: list(vec![signed(&leave_claim())]) };
     set.one("departures", "the authenticated data of the commit that removes it", &departures);

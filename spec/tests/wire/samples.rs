@@ -255,7 +255,13 @@ pub(crate) fn rejoin_claim() -> RejoinClaim {
 }
 
 pub(crate) fn leave_claim() -> LeaveClaim {
-    LeaveClaim { room: room(), account: bob(), leaves: list(vec![PublicKey::new(fill(0x60))]), home: None }
+    LeaveClaim {
+        room: room(),
+        account: bob(),
+        leaves: list(vec![PublicKey::new(fill(0x60))]),
+        home: None,
+        left: None,
+    }
 }
 
 pub(crate) fn join_ask() -> JoinAsk {

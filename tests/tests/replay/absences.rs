@@ -1,6 +1,7 @@
 //! People and devices that are away for longer than a relay keeps their messages.
 
 use posthouse_client::{ContactStatus, Conversation, MessageState, OldDevices};
+use posthouse_spec::RoomId;
 
 use crate::bed::{World, story};
 
@@ -299,6 +300,121 @@ fn somebody_whose_commits_have_expired_can_leave() {
 #[test]
 fn somebody_whose_commits_have_expired_can_leave_a_successor() {
     story(async |world| leave_after_commits_have_expired(world, true).await);
+}
+
+/// Cara leaves while she is offline, and her invitation to a successor expires. Only `inviter` is there to invite her again.
+async fn leave_before_missed_moves(world: &mut World, moves: usize, inviter: &str) -> RoomId {
+    world.add_people("olga@a bob@b cara@b nina@a").await;
+    let group = world.group("olga", "bob cara").await;
+    world.offline("cara").await;
+    world["cara"].client.leave(&group).await.expect("she is a member");
+    world.change("olga", &group, "admin", "bob").await;
+    for _ in 0..moves {
+        world.move_group("olga", &group).await;
+        world.wait(60).await;
+    }
+    world.change("olga", &group, "add", "nina").await;
+    world.joins("nina", &group).await;
+    world.wait(60).await;
+    world.pass_days(64).await;
+    for name in ["olga", "bob", "nina"].into_iter().filter(|name| *name != inviter) {
+        world.offline(name).await;
+    }
+    world.online("cara").await;
+    world.wait(120).await;
+    group
+}
+
+async fn member_carries_out_the_leave(world: &mut World, moves: usize, inviter: &str) {
+    let group = leave_before_missed_moves(world, moves, inviter).await;
+    world.all_see(inviter, &group, "olga:owner bob:admin nina:member").await;
+    for name in ["olga", "bob", "nina"] {
+        world.online(name).await;
+    }
+    world.all_see("olga bob nina", &group, "olga:owner bob:admin nina:member").await;
+    world.change("olga", &group, "add", "cara").await;
+    world.joins("cara", &group).await;
+    world.all_hear_each_other("olga bob cara nina", &group).await;
+}
+
+#[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
+fn a_leave_before_a_missed_move_holds_if_the_founder_invites_again() {
+    story(async |world| member_carries_out_the_leave(world, 1, "olga").await);
+}
+
+#[test]
+fn a_leave_before_a_missed_move_holds_if_another_member_invites_again() {
+    story(async |world| member_carries_out_the_leave(world, 1, "bob").await);
+}
+
+#[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
+fn a_leave_before_a_missed_move_holds_if_a_newcomer_invites_again() {
+    story(async |world| {
+        let group = leave_before_missed_moves(world, 1, "nina").await;
+        // Nina was not in the former room, so she cannot check the leave.
+        world.online("bob").await;
+        world.all_see("bob nina", &group, "olga:owner bob:admin nina:member").await;
+    });
+}
+
+#[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
+fn a_leave_before_two_missed_moves_holds() {
+    story(async |world| member_carries_out_the_leave(world, 2, "bob").await);
+}
+
+#[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
+fn an_addition_after_a_leave_holds_although_its_invitation_has_expired() {
+    story(async |world| {
+        world.add_people("olga@a bob@b cara@b").await;
+        let group = world.group("olga", "bob cara").await;
+        world.offline("cara").await;
+        world["cara"].client.leave(&group).await.expect("she is a member");
+        world.change("olga", &group, "admin", "bob").await;
+        world.move_group("olga", &group).await;
+        for change in ["remove", "add"] {
+            world.wait(60).await;
+            world.change("olga", &group, change, "cara").await;
+        }
+        world.wait(60).await;
+        world.pass_days(64).await;
+        world.offline("olga").await;
+        world.online("cara").await;
+        world.wait(120).await;
+        world.all_see("bob", &group, "olga:owner bob:admin cara:member").await;
+        world.online("olga").await;
+        world.joins("cara", &group).await;
+        world.all_hear_each_other("olga bob cara", &group).await;
+    });
+}
+
+#[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
+fn a_member_who_has_missed_an_addition_does_not_undo_it_with_the_earlier_leave() {
+    story(async |world| {
+        world.add_people("olga@a bob@b cara@b dave@a").await;
+        let group = world.group("olga", "bob cara dave").await;
+        world["cara"].client.leave(&group).await.expect("she is a member");
+        world.all_see("olga bob", &group, "olga:owner bob:member dave:member").await;
+        world.offline("bob").await;
+        world.offline("cara").await;
+        world.move_group("olga", &group).await;
+        world.wait(60).await;
+        world.pass_days(64).await;
+        world.change("olga", &group, "add", "cara").await;
+        world.wait(10).await;
+        world.offline("olga").await;
+        world.online("bob").await;
+        world.wait(60).await;
+        world["bob"].client.follow_room(&group, None).await.expect("he is asked");
+        world.wait(10).await;
+        world.online("cara").await;
+        world.wait(60).await;
+        world.all_see("dave", &group, "olga:owner bob:member cara:member dave:member").await;
+    });
 }
 
 #[test]

@@ -271,6 +271,30 @@ fn a_device_that_is_newer_than_a_removal_asks_before_it_lets_the_person_back_in(
 }
 
 #[test]
+fn the_link_of_a_newcomer_leads_back_into_a_group_that_has_moved_since_the_leave() {
+    story(async |world| {
+        world.add_people("olga@a cara@a nina@a").await;
+        let group = world.group("olga", "cara").await;
+        world["cara"].client.leave(&group).await.expect("she is a member");
+        world.all_see("olga", &group, "olga:owner").await;
+        world.move_group("olga", &group).await;
+        world.change("olga", &group, "add", "nina").await;
+        world.joins("nina", &group).await;
+        world.change("olga", &group, "admin", "nina").await;
+        world.all_see("nina", &group, "olga:owner nina:admin").await;
+        world.offline("olga").await;
+        let successor = world["nina"].id_of(&group).await;
+        let terms = LinkTerms { approve: false, uses: None, days: None };
+        let link = world["nina"].client.create_link(&successor, terms).await.expect("she may add people");
+        world.wait(5).await;
+        assert!(gets_in(world, "cara", &link.link, &successor).await);
+        world.online("olga").await;
+        world.wait(60).await;
+        world.all_see("olga nina", &group, "olga:owner nina:admin cara:member").await;
+    });
+}
+
+#[test]
 fn a_leave_that_answers_a_move_does_not_open_a_link_to_a_removed_person() {
     story(async |world| {
         let (group, link) = link(world, false, None).await;

@@ -26,7 +26,7 @@ pub(crate) fn take(tx: &mut ClientTx<'_>, card: &CardDelivery) -> Result<(), Cli
     match open_card(&tx.owner.seal, &card.sealed) {
         Ok(Card::Moved(moved)) => return moved_accounts::take_moved(tx, &moved),
         Ok(Card::Readmit(claim)) => {
-            leaving::take_answer(tx, &claim)?;
+            leaving::take_answer(tx, &claim, card.received)?;
             return moved_accounts::take_readmit(tx, claim);
         }
         Ok(Card::Leave(claim)) => return leaving::take_card(tx, claim),

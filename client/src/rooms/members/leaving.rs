@@ -4,7 +4,10 @@
 //! Each of these clients waits for a random time, those of admins and owners a shorter one. If
 //! another client was faster, there is nothing left to do.
 
+use std::iter::once;
+
 use posthouse_crypto::room::{Outline, commit_data};
+use posthouse_spec::account::KeyClaim;
 use posthouse_spec::card::Card;
 use posthouse_spec::cbor::{Cbor as _, List};
 use posthouse_spec::client::delivery::{Delivery, WelcomeDelivery};
@@ -12,14 +15,16 @@ use posthouse_spec::content::{Extras, MimiContent};
 use posthouse_spec::limits::MAX_DEVICES;
 use posthouse_spec::room::{LeaveClaim, MembershipState, Role};
 use posthouse_spec::{AccountId, Millis, PublicKey, RoomId, Signed};
+use rusqlite::Connection;
 
-use super::devices;
-use crate::error::ClientError;
+use super::{devices, welcome};
+use crate::error::{ClientError, VaultError};
 use crate::model::room_summary::RoomState;
 use crate::rooms::client_tx::ClientTx;
 use crate::rooms::closed;
 use crate::rooms::members::crowd;
 use crate::rooms::moving::{membership, moved_accounts};
+use crate::rooms::teams::team_rule;
 use crate::vault::delivery::outbox;
 use crate::vault::messages::deferred;
 use crate::vault::people::requests;
@@ -30,6 +35,8 @@ use crate::vault::rooms::{members, memberships, room, successors};
 
 /// Number of waiting items that are read at once.
 const PAGE: u32 = 64;
+/// Number of members who get the answer to an invitation. Any of them can commit it.
+const ANSWERED_MEMBERS: usize = 4;
 /// Maximum delay for admins and owners, milliseconds.
 const MANAGERS_WAIT_MS: u64 = 1_000;
 /// Minimum delay for other members, and the maximum that is added to it at random, milliseconds.
@@ -127,26 +134,60 @@ pub(crate) fn renew_leave_claim(tx: &mut ClientTx<'_>, room: &RoomRow) -> Result
 
 /// Answers the invitation to a successor of a room that the user has left, with a leave claim for the new leaves. The inviter may have
 /// missed the leave, and may lack the right to remove anybody.
-pub(crate) fn answer_invitation(
-    tx: &mut ClientTx<'_>,
-    previous: &RoomId,
-    request: &RequestRow,
-) -> Result<(), ClientError> {
-    if room::current(tx.vault.db()?, previous)?.is_some_and(|room| room.state == RoomState::Left)
-        && let Some(welcome) = requests::welcome(tx.vault.db()?, &request.room)?
-        && let Ok(room) = Outline::read(&welcome.group_info)
-        && let Some(inviter) = tx.account_of(&request.account)?
-    {
-        let account = tx.owner.account.id();
-        let mut leaves: Vec<_> = room.claims_of(&account).iter().map(|claim| claim.leaf_key).collect();
-        // A leaf that has left shows the inviter which membership has ended.
-        leaves.extend(unconfirmed_leaves(tx, previous).first().filter(|_| leaves.len() < MAX_DEVICES));
-        let leaves = List::new(leaves).unwrap_or_default();
-        let claim = tx.owner.device.sign(&LeaveClaim { room: request.room, account, leaves, home: None });
-        moved_accounts::queue_card(tx.vault.db()?, &inviter, inviter.home(), &Card::Readmit(claim))?;
-        tx.work = true;
+pub(crate) fn answer_invitation(tx: &mut ClientTx<'_>, request: &RequestRow) -> Result<(), ClientError> {
+    let (db, account) = (tx.vault.db()?, tx.owner.account.id());
+    let Some(welcome) = requests::welcome(db, &request.room)? else { return Ok(()) };
+    let Some((previous, ended)) = left_room(db, &welcome)? else { return Ok(()) };
+    let Ok(room) = Outline::read(&welcome.group_info) else { return Ok(()) };
+    // Only a device that was in the former room can check the claim, and the inviter may have come later.
+    let mut former = team_rule::homes(db, &ended)?;
+    former.remove(&account);
+    let members =
+        once(request.account).chain(room.accounts()).filter(|member| former.remove(member).is_some());
+    let members: Vec<_> = members.take(ANSWERED_MEMBERS).collect();
+
+    let (left, joined) =
+        (memberships::of(db, &ended.chat, &account)?.membership.time, room::created(db, &ended.room)?);
+    // Version 0.3.0 has stored no time for a leave.
+    let left = if left == Millis(0) { tx.relay_time(joined) } else { left };
+    if stated_addition(&welcome, &account).is_some_and(|added| added > left) {
+        return Ok(());
+    }
+    let mut leaves: Vec<_> = room.claims_of(&account).iter().map(|claim| claim.leaf_key).collect();
+    // A leaf that has left shows the members which membership has ended.
+    leaves.extend(unconfirmed_leaves(tx, &previous).first().filter(|_| leaves.len() < MAX_DEVICES));
+    let leaves = List::new(leaves).unwrap_or_default();
+    let claim = LeaveClaim { room: request.room, account, leaves, home: None, left: Some(left) };
+    let card = Card::Readmit(tx.owner.device.sign(&claim));
+    for member in members {
+        if let Some(member) = tx.account_of(&member)? {
+            moved_accounts::queue_card(tx.vault.db()?, &member, member.home(), &card)?;
+            tx.work = true;
+        }
     }
     Ok(())
+}
+
+/// Returns the room that an invitation claims to continue, and its group's current room, if the user has left that group. A newcomer's
+/// hearsay is enough for an answer, because the members who get it check for themselves.
+fn left_room(db: &Connection, welcome: &WelcomeDelivery) -> Result<Option<(RoomId, RoomRow)>, VaultError> {
+    let Ok(KeyClaim { continues: Some(continues), .. }) = welcome.claim.peek() else { return Ok(None) };
+    let named = match welcome::previous_room(db, &continues)? {
+        Some(previous) => vec![previous.room],
+        None => continues.hearsay.unwrap_or_default().into_vec(),
+    };
+    for previous in named {
+        if let Some(current) = room::current(db, &previous)? {
+            return Ok((current.state == RoomState::Left).then_some((previous, current)));
+        }
+    }
+    Ok(None)
+}
+
+/// Returns the time of the decision to add an account that the commit of an invitation carries out.
+fn stated_addition(welcome: &WelcomeDelivery, account: &AccountId) -> Option<Millis> {
+    let stated = commit_data(&welcome.decided.commit)?.memberships?;
+    stated.iter().find(|added| added.account == *account).map(|added| added.time)
 }
 
 /// Drops the messages that have waited with an invitation, if it only repeats the membership that the user has ended in `left`. Members
@@ -158,10 +199,8 @@ pub(crate) fn drop_later_messages(
 ) -> Result<(), ClientError> {
     let (db, own) = (tx.vault.db()?, tx.owner.account.id());
     let ended = memberships::of(db, &left.chat, &own)?.membership.time;
-    let is_repetition = |welcome: &WelcomeDelivery| {
-        let stated = commit_data(&welcome.decided.commit).and_then(|data| data.memberships);
-        stated.unwrap_or_default().iter().any(|added| added.account == own && added.time <= ended)
-    };
+    let is_repetition =
+        |welcome: &WelcomeDelivery| stated_addition(welcome, &own).is_some_and(|added| added <= ended);
     if !is_repetition(welcome) {
         return Ok(());
     }
@@ -197,13 +236,20 @@ pub(crate) fn take_card(tx: &mut ClientTx<'_>, signed: Signed<LeaveClaim>) -> Re
 }
 
 /// Processes the answer to an invitation. It does not count if somebody has added or removed the person since the leave.
-pub(crate) fn take_answer(tx: &mut ClientTx<'_>, signed: &Signed<LeaveClaim>) -> Result<(), ClientError> {
-    let Ok(LeaveClaim { room, account, leaves, home: None }) = signed.peek() else { return Ok(()) };
+pub(crate) fn take_answer(
+    tx: &mut ClientTx<'_>,
+    signed: &Signed<LeaveClaim>,
+    received: Millis,
+) -> Result<(), ClientError> {
+    let Ok(LeaveClaim { room, account, leaves, home: None, left: Some(left) }) = signed.peek() else {
+        return Ok(());
+    };
     let db = tx.vault.db()?;
     let Some(mut room) = room::by_id(db, &room)?.filter(RoomRow::is_group) else { return Ok(()) };
-    let Some(succession) = successors::find(db, &room.room)? else { return Ok(()) };
-    let (known, moved) = (memberships::of(db, &room.chat, &account)?, room::created(db, &room.room)?);
-    let moved = tx.relay_time(moved);
+    let (known, ancestors) =
+        (memberships::of(db, &room.chat, &account)?, successors::ancestors(db, &room.room)?);
+    // A time in the future would outweigh later decisions.
+    let left = left.min(received);
     let Ok((state, _)) = tx.vault.room(&room.room) else { return Ok(()) };
     if state.check_leave(signed).is_err() {
         return Ok(());
@@ -217,20 +263,21 @@ pub(crate) fn take_answer(tx: &mut ClientTx<'_>, signed: &Signed<LeaveClaim>) ->
         return Ok(());
     }
     // Of several devices, the one that answers may not know that another one has joined again.
-    let has_left = tx.vault.room(&succession.previous).is_ok_and(|(state, _)| {
-        state.leaves().iter().any(|leaf| {
-            leaf.member.account == account
-                && (leaves.contains(&leaf.claim.leaf_key)
-                    || leaves.len() == 1 && state.has_acted(leaf.member.leaf))
+    let has_left_in = |former: &RoomId| {
+        tx.vault.room(former).is_ok_and(|(state, _)| {
+            state.leaves().iter().any(|leaf| {
+                leaf.member.account == account
+                    && (leaves.contains(&leaf.claim.leaf_key)
+                        || leaves.len() == 1 && state.has_acted(leaf.member.leaf))
+            })
         })
-    });
+    };
     let counts = match known.membership.state {
-        // Only the founder's device knows the time of the move.
-        MembershipState::Added => has_left && room.first_epoch.0 == 0 && known.membership.time < moved,
+        MembershipState::Added => known.membership.time <= left && ancestors.iter().any(has_left_in),
         state => state == MembershipState::Left,
     };
     if counts {
-        take(tx, &mut room, &account, signed.clone(), moved)?;
+        take(tx, &mut room, &account, signed.clone(), left)?;
     }
     Ok(())
 }

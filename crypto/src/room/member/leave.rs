@@ -41,6 +41,6 @@ impl Room {
         let leaves = self.roster.iter().filter(|entry| entry.member.account == account);
         let leaves =
             List::new(leaves.map(|entry| entry.claim.leaf_key).collect()).map_err(RoomError::Departures)?;
-        Ok(LeaveClaim { room: self.id, account, leaves, home })
+        Ok(LeaveClaim { room: self.id, account, leaves, home, left: None })
     }
 }

@@ -277,6 +277,6 @@ impl MlsRsMember {
         let leaves =
             own.filter(|claim| claim.account == self.account()).map(|claim| claim.leaf_key).collect();
         let leaves = List::new(leaves).unwrap();
-        self.person.device.sign(&LeaveClaim { room, account: self.account(), leaves, home: None })
+        self.person.device.sign(&LeaveClaim { room, account: self.account(), leaves, home: None, left: None })
     }
 }

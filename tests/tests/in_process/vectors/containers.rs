@@ -119,7 +119,13 @@ pub(crate) fn good() -> Vec<Value> {
         entry(
             "signed-leave-claim",
             PHONE,
-            &LeaveClaim { room, account, leaves: List::new(vec![key(LEAF).public()]).unwrap(), home: None },
+            &LeaveClaim {
+                room,
+                account,
+                leaves: List::new(vec![key(LEAF).public()]).unwrap(),
+                home: None,
+                left: None,
+            },
         ),
         entry("signed-join-ask", PHONE, &join_ask(account)),
         entry(
