@@ -27,7 +27,7 @@ use crate::model::person::Request;
 use crate::rooms::client_tx::ClientTx;
 use crate::rooms::inbound::decrypt::drain_with;
 use crate::rooms::members::join::join;
-use crate::rooms::members::leaving;
+use crate::rooms::members::leave_answers;
 use crate::rooms::members::welcome::{hint, is_own, is_theirs, predates_revocation};
 use crate::vault::delivery::outbox;
 use crate::vault::messages::deferred;
@@ -93,7 +93,7 @@ async fn process_request(
                 request = now;
                 if request.answer == Answer::Asking {
                     let mut tx = ClientTx::begin(context).await?;
-                    leaving::answer_invitation(&mut tx, &request)?;
+                    leave_answers::send(&mut tx, &request)?;
                     if tx.work {
                         context.signals.want_work();
                     }

@@ -16,7 +16,7 @@ use crate::identity::verification;
 use crate::model::event::{Event, Notice};
 use crate::model::moving::ChatNotice;
 use crate::rooms::client_tx::ClientTx;
-use crate::rooms::members::{leaving, welcome};
+use crate::rooms::members::{leave_answers, welcome};
 use crate::rooms::moving::membership::left_behind;
 use crate::rooms::moving::offers::Verdict;
 use crate::rooms::moving::{leavers, moved_members, offers, postponed, refused_offers, unsettled_moves};
@@ -160,7 +160,7 @@ pub(super) async fn admit(
                 successors::put(tx.vault.db()?, &request.room, succession, None)?;
             }
             if !is_accepted {
-                leaving::answer_invitation(&mut tx, request)?;
+                leave_answers::send(&mut tx, request)?;
             }
             context.signals.want_work();
             if !is_accepted && !is_blocked {

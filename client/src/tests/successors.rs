@@ -441,9 +441,8 @@ async fn a_device_does_not_repeat_a_leave_if_another_one_has_accepted_the_invita
         let hub = Hub::new(World::new()).await;
         let ([alice, _, _, dave], room) = Box::pin(four(&hub)).await;
         dave.client.leave(&room).await.expect("left");
-        hub.settle(&[&dave, &alice]).await;
+        // His claim has not left his device, so the move takes him along.
         alice.client.move_room(&room).await.expect("founded");
-        change(&alice, &room, RoomChange::Add { alias: dave.alias().clone() }).await;
         hub.settle(&[&alice]).await;
         let items = hub.take(&dave);
         for item in items.iter().filter(|_| is_accepted) {

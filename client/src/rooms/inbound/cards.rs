@@ -10,7 +10,7 @@ use crate::error::ClientError;
 use crate::model::event::Event;
 use crate::model::invite_link::JoinState;
 use crate::rooms::client_tx::ClientTx;
-use crate::rooms::members::{leaving, welcome};
+use crate::rooms::members::{leave_answers, leaving, welcome};
 use crate::rooms::moving::{membership, moved_accounts};
 use crate::vault::people::contacts;
 use crate::vault::rooms::applicants::{ApplicantRow, ApplicantState};
@@ -26,7 +26,7 @@ pub(crate) fn take(tx: &mut ClientTx<'_>, card: &CardDelivery) -> Result<(), Cli
     match open_card(&tx.owner.seal, &card.sealed) {
         Ok(Card::Moved(moved)) => return moved_accounts::take_moved(tx, &moved),
         Ok(Card::Readmit(claim)) => {
-            leaving::take_answer(tx, &claim, card.received)?;
+            leave_answers::take(tx, &claim, card.received)?;
             return moved_accounts::take_readmit(tx, claim);
         }
         Ok(Card::Leave(claim)) => return leaving::take_card(tx, claim),

@@ -4,39 +4,28 @@
 //! Each of these clients waits for a random time, those of admins and owners a shorter one. If
 //! another client was faster, there is nothing left to do.
 
-use std::iter::once;
-
-use posthouse_crypto::room::{Outline, commit_data};
-use posthouse_spec::account::KeyClaim;
-use posthouse_spec::card::Card;
-use posthouse_spec::cbor::{Cbor as _, List};
+use posthouse_crypto::room::commit_data;
+use posthouse_spec::cbor::Cbor as _;
 use posthouse_spec::client::delivery::{Delivery, WelcomeDelivery};
 use posthouse_spec::content::{Extras, MimiContent};
-use posthouse_spec::limits::MAX_DEVICES;
-use posthouse_spec::room::{LeaveClaim, MembershipState, Role};
+use posthouse_spec::room::{LeaveClaim, Role};
 use posthouse_spec::{AccountId, Millis, PublicKey, RoomId, Signed};
-use rusqlite::Connection;
 
-use super::{devices, welcome};
-use crate::error::{ClientError, VaultError};
+use crate::error::ClientError;
 use crate::model::room_summary::RoomState;
 use crate::rooms::client_tx::ClientTx;
 use crate::rooms::closed;
 use crate::rooms::members::crowd;
-use crate::rooms::moving::{membership, moved_accounts};
-use crate::rooms::teams::team_rule;
+use crate::rooms::moving::membership;
 use crate::vault::delivery::outbox;
 use crate::vault::messages::deferred;
 use crate::vault::people::requests;
-use crate::vault::people::requests::RequestRow;
 use crate::vault::rooms::members::Leaving;
 use crate::vault::rooms::room::RoomRow;
 use crate::vault::rooms::{members, memberships, room, successors};
 
 /// Number of waiting items that are read at once.
 const PAGE: u32 = 64;
-/// Number of members who get the answer to an invitation. Any of them can commit it.
-const ANSWERED_MEMBERS: usize = 4;
 /// Maximum delay for admins and owners, milliseconds.
 const MANAGERS_WAIT_MS: u64 = 1_000;
 /// Minimum delay for other members, and the maximum that is added to it at random, milliseconds.
@@ -132,60 +121,8 @@ pub(crate) fn renew_leave_claim(tx: &mut ClientTx<'_>, room: &RoomRow) -> Result
     queue_leave_claim(tx, room)
 }
 
-/// Answers the invitation to a successor of a room that the user has left, with a leave claim for the new leaves. The inviter may have
-/// missed the leave, and may lack the right to remove anybody.
-pub(crate) fn answer_invitation(tx: &mut ClientTx<'_>, request: &RequestRow) -> Result<(), ClientError> {
-    let (db, account) = (tx.vault.db()?, tx.owner.account.id());
-    let Some(welcome) = requests::welcome(db, &request.room)? else { return Ok(()) };
-    let Some((previous, ended)) = left_room(db, &welcome)? else { return Ok(()) };
-    let Ok(room) = Outline::read(&welcome.group_info) else { return Ok(()) };
-    // Only a device that was in the former room can check the claim, and the inviter may have come later.
-    let mut former = team_rule::homes(db, &ended)?;
-    former.remove(&account);
-    let members =
-        once(request.account).chain(room.accounts()).filter(|member| former.remove(member).is_some());
-    let members: Vec<_> = members.take(ANSWERED_MEMBERS).collect();
-
-    let (left, joined) =
-        (memberships::of(db, &ended.chat, &account)?.membership.time, room::created(db, &ended.room)?);
-    // Version 0.3.0 has stored no time for a leave.
-    let left = if left == Millis(0) { tx.relay_time(joined) } else { left };
-    if stated_addition(&welcome, &account).is_some_and(|added| added > left) {
-        return Ok(());
-    }
-    let mut leaves: Vec<_> = room.claims_of(&account).iter().map(|claim| claim.leaf_key).collect();
-    // A leaf that has left shows the members which membership has ended.
-    leaves.extend(unconfirmed_leaves(tx, &previous).first().filter(|_| leaves.len() < MAX_DEVICES));
-    let leaves = List::new(leaves).unwrap_or_default();
-    let claim = LeaveClaim { room: request.room, account, leaves, home: None, left: Some(left) };
-    let card = Card::Readmit(tx.owner.device.sign(&claim));
-    for member in members {
-        if let Some(member) = tx.account_of(&member)? {
-            moved_accounts::queue_card(tx.vault.db()?, &member, member.home(), &card)?;
-            tx.work = true;
-        }
-    }
-    Ok(())
-}
-
-/// Returns the room that an invitation claims to continue, and its group's current room, if the user has left that group. A newcomer's
-/// hearsay is enough for an answer, because the members who get it check for themselves.
-fn left_room(db: &Connection, welcome: &WelcomeDelivery) -> Result<Option<(RoomId, RoomRow)>, VaultError> {
-    let Ok(KeyClaim { continues: Some(continues), .. }) = welcome.claim.peek() else { return Ok(None) };
-    let named = match welcome::previous_room(db, &continues)? {
-        Some(previous) => vec![previous.room],
-        None => continues.hearsay.unwrap_or_default().into_vec(),
-    };
-    for previous in named {
-        if let Some(current) = room::current(db, &previous)? {
-            return Ok((current.state == RoomState::Left).then_some((previous, current)));
-        }
-    }
-    Ok(None)
-}
-
 /// Returns the time of the decision to add an account that the commit of an invitation carries out.
-fn stated_addition(welcome: &WelcomeDelivery, account: &AccountId) -> Option<Millis> {
+pub(super) fn stated_addition(welcome: &WelcomeDelivery, account: &AccountId) -> Option<Millis> {
     let stated = commit_data(&welcome.decided.commit)?.memberships?;
     stated.iter().find(|added| added.account == *account).map(|added| added.time)
 }
@@ -235,53 +172,6 @@ pub(crate) fn take_card(tx: &mut ClientTx<'_>, signed: Signed<LeaveClaim>) -> Re
     Ok(())
 }
 
-/// Processes the answer to an invitation. It does not count if somebody has added or removed the person since the leave.
-pub(crate) fn take_answer(
-    tx: &mut ClientTx<'_>,
-    signed: &Signed<LeaveClaim>,
-    received: Millis,
-) -> Result<(), ClientError> {
-    let Ok(LeaveClaim { room, account, leaves, home: None, left: Some(left) }) = signed.peek() else {
-        return Ok(());
-    };
-    let db = tx.vault.db()?;
-    let Some(mut room) = room::by_id(db, &room)?.filter(RoomRow::is_group) else { return Ok(()) };
-    let (known, ancestors) =
-        (memberships::of(db, &room.chat, &account)?, successors::ancestors(db, &room.room)?);
-    // A time in the future would outweigh later decisions.
-    let left = left.min(received);
-    let Ok((state, _)) = tx.vault.room(&room.room) else { return Ok(()) };
-    if state.check_leave(signed).is_err() {
-        return Ok(());
-    }
-    let signer = state.members().into_iter().find(|leaf| PublicKey::from(leaf.member.device) == signed.kid());
-    let Some(signer) = signer.map(|leaf| leaf.member).filter(|signer| !state.has_acted(signer.leaf)) else {
-        return Ok(());
-    };
-    // Nobody removes a revoked device from a former room.
-    if !room.is_current() && !devices::is_active(tx, &account, &signer.device)? {
-        return Ok(());
-    }
-    // Of several devices, the one that answers may not know that another one has joined again.
-    let has_left_in = |former: &RoomId| {
-        tx.vault.room(former).is_ok_and(|(state, _)| {
-            state.leaves().iter().any(|leaf| {
-                leaf.member.account == account
-                    && (leaves.contains(&leaf.claim.leaf_key)
-                        || leaves.len() == 1 && state.has_acted(leaf.member.leaf))
-            })
-        })
-    };
-    let counts = match known.membership.state {
-        MembershipState::Added => known.membership.time <= left && ancestors.iter().any(has_left_in),
-        state => state == MembershipState::Left,
-    };
-    if counts {
-        take(tx, &mut room, &account, signed.clone(), left)?;
-    }
-    Ok(())
-}
-
 /// Repeats the leave claim if the leaf that a roster still lists is the one that has left. A restore may have lost the claim, or it may
 /// have expired. Returns `false` if it is another leaf.
 pub(crate) fn repeat(
@@ -307,6 +197,6 @@ pub(crate) fn claim(tx: &mut ClientTx<'_>, room: &RoomId) -> Option<Signed<Leave
 }
 
 /// Returns the keys of this account's leaves in a room that it has left, until a commit has removed them.
-fn unconfirmed_leaves(tx: &mut ClientTx<'_>, room: &RoomId) -> Vec<PublicKey> {
+pub(super) fn unconfirmed_leaves(tx: &mut ClientTx<'_>, room: &RoomId) -> Vec<PublicKey> {
     claim(tx, room).and_then(|claim| claim.peek().ok()).map_or_else(Vec::new, |claim| claim.leaves.into_vec())
 }

@@ -10,6 +10,7 @@ pub(crate) mod devices;
 pub(crate) mod gone_owners;
 pub(crate) mod held_links;
 pub(crate) mod join;
+pub(crate) mod leave_answers;
 pub(crate) mod leaving;
 pub(crate) mod link_applicants;
 pub(crate) mod link_joins;
