@@ -644,6 +644,44 @@ fn somebody_who_is_added_again_after_a_missed_leave_gets_what_was_written_since_
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
+fn an_invitation_to_a_successor_that_loses_does_not_outweigh_the_news_of_a_removal() {
+    story(async |world| {
+        world.add_people("olga@a adam@a dave@b cara@c").await;
+        let group = world.group("olga", "adam cara dave").await;
+        // Cara misses a commit, so that her successor loses against Dave's.
+        world.cut("a", "c");
+        world.change("olga", &group, "admin", "adam").await;
+        world.cut("a", "b");
+        world.cut("b", "c");
+        world.wait(60).await;
+        world["dave"].client.move_room(&group).await.expect("the hub does not answer");
+        world.wait(60).await;
+        world.offline("dave").await;
+        world.change("adam", &group, "remove", "dave").await;
+        world.offline("olga").await;
+        world.offline("adam").await;
+        world.restore_links();
+        world.cut("a", "c");
+        world.wait(120).await;
+        world["cara"].client.move_room(&group).await.expect("the hub does not answer");
+        world.wait(120).await;
+        world.online("dave").await;
+        world.wait(60).await;
+        world.accept_all("dave").await;
+        world.wait(60).await;
+        world.restore_links();
+        world.online("olga").await;
+        world.online("adam").await;
+        world.wait(300).await;
+        // A closed group refuses the text. An open one makes the members tell him.
+        let _ = world["dave"].client.send_texts(&Conversation::Room(group), &["anybody?"]).await;
+        let is_out = async || world["dave"].state(&group).await == Some(RoomState::Removed);
+        world.until("dave knows that he is out", is_out).await;
+    });
+}
+
+#[test]
 fn somebody_who_has_left_reads_nothing_in_a_successor_that_has_missed_it() {
     story(async |world| {
         let group = miss_a_leave(world).await;

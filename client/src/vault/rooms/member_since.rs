@@ -15,24 +15,27 @@ pub(crate) fn put(db: &Connection, room: &RoomId, time: Millis, now: Millis) -> 
 
 /// Returns the time of the last admission to any room of a group, or 0 if none is known.
 pub(crate) fn last(db: &Connection, room: &RoomRow) -> Result<Millis, VaultError> {
-    let current = of_room(db, &room.current)?.unwrap_or(Millis(0));
-    Ok(current.max(last_former(db, room)?))
+    last_except(db, room, &[])
 }
 
-/// Does the same as [`last`] without the current room.
-pub(crate) fn last_former(db: &Connection, room: &RoomRow) -> Result<Millis, VaultError> {
+/// Does the same as [`last`] without some rooms.
+pub(crate) fn last_except(db: &Connection, room: &RoomRow, except: &[RoomId]) -> Result<Millis, VaultError> {
+    let rooms = [
+        vec![room.current],
+        successors::former_rooms(db, &room.chat)?,
+        successors::followed_from(db, &room.current)?,
+    ]
+    .concat();
     let mut last = None;
-    for former in
-        [successors::former_rooms(db, &room.chat)?, successors::followed_from(db, &room.current)?].concat()
-    {
-        last = last.max(of_room(db, &former)?);
+    for id in rooms.iter().filter(|id| !except.contains(id)) {
+        last = last.max(of_room(db, id)?);
     }
     Ok(last.unwrap_or(Millis(0)))
 }
 
 /// Checks whether the account's last admission was to this room, which must be the current one.
 pub(crate) fn is_latest(db: &Connection, room: &RoomRow) -> Result<bool, VaultError> {
-    Ok(of_room(db, &room.room)? > Some(last_former(db, room)?))
+    Ok(of_room(db, &room.room)? > Some(last_except(db, room, &[room.current])?))
 }
 
 pub(crate) fn of_room(db: &Connection, room: &RoomId) -> Result<Option<Millis>, VaultError> {

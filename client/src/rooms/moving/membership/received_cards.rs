@@ -110,23 +110,33 @@ fn check_card(
 }
 
 /// Returns the time of the admission that a card must be later than. The founder of a successor may have missed the removal, so
-/// their invitation counts against another member's card only once an admin has followed.
+/// their invitation counts against another member's card only once an admin has followed, or the group has moved on from there.
 fn last_admission(tx: &mut ClientTx<'_>, room: &RoomRow, sender: &AccountId) -> Result<Millis, ClientError> {
     let (own, db) = (tx.owner.account.id(), tx.vault.db()?);
-    let context = owners::decided_context(db, &room.current)?;
-    if let Some(context) = context.filter(|_| room.is_current())
-        && successors::has_moved(db, &room.room)?
-    {
-        let mut entered = entered_leaves(tx, room, &context);
-        entered.retain(|(_, account, _)| *account != own);
-        if let Some((_, founder, _)) = entered.first()
-            && founder != sender
-            && rules::is_founder_without_admins(&entered, founder)
+    let Some(context) = owners::decided_context(db, &room.current)? else {
+        return Ok(member_since::last(db, room)?);
+    };
+    let ancestors = successors::ancestors(db, &room.current)?;
+    let mut doubtful = successors::former_rooms(db, &room.chat)?;
+    doubtful.retain(|former| !ancestors.contains(former));
+    doubtful.extend(room.is_current().then_some(room.room));
+    let mut void = Vec::new();
+    for id in doubtful {
+        let db = tx.vault.db()?;
+        if let Some(successor) = room::by_id(db, &id)?
+            && successors::has_moved(db, &id)?
         {
-            return Ok(member_since::last_former(tx.vault.db()?, room)?);
+            let mut entered = entered_leaves(tx, &successor, &context);
+            entered.retain(|(_, account, _)| *account != own);
+            if let Some((_, founder, _)) = entered.first()
+                && founder != sender
+                && rules::is_founder_without_admins(&entered, founder)
+            {
+                void.push(id);
+            }
         }
     }
-    Ok(member_since::last(tx.vault.db()?, room)?)
+    Ok(member_since::last_except(tx.vault.db()?, room, &void)?)
 }
 
 /// Closes the group, and passes the card on, because its sender may not know this account's newest devices.
