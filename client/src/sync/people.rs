@@ -28,7 +28,7 @@ use crate::rooms::client_tx::ClientTx;
 use crate::rooms::inbound::decrypt::drain_with;
 use crate::rooms::members::join::join;
 use crate::rooms::members::leave_answers;
-use crate::rooms::members::welcome::{hint, is_own, is_theirs, predates_revocation};
+use crate::rooms::members::welcome::{ended_membership, hint, is_own, is_theirs, predates_revocation};
 use crate::vault::delivery::outbox;
 use crate::vault::messages::deferred;
 use crate::vault::people::requests::{Answer, RequestRow};
@@ -227,6 +227,7 @@ async fn verify(context: &Context, request: &RequestRow) -> Result<bool, ClientE
         requests::set_verified(tx.db()?, &request.room)?;
         // The user may have blocked or rejected them meanwhile.
         if is_welcome
+            && ended_membership(tx.db()?, &welcome, &context.owner.account.id())?.is_none()
             && requests::by_room(tx.db()?, &request.room)?.is_some_and(|now| now.answer == Answer::Asking)
         {
             requests::set_continues(tx.db()?, &request.room, None, Answer::Accepted)?;

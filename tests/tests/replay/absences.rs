@@ -304,7 +304,6 @@ fn somebody_whose_commits_have_expired_can_leave_a_successor() {
 
 /// Cara leaves while she is offline, and her invitation to a successor expires. Only `inviter` is there to invite her again.
 async fn leave_before_missed_moves(world: &mut World, moves: usize, inviter: &str) -> RoomId {
-    world.add_people("olga@a bob@b cara@b nina@a").await;
     let group = world.group("olga", "bob cara").await;
     world.offline("cara").await;
     world["cara"].client.leave(&group).await.expect("she is a member");
@@ -326,6 +325,7 @@ async fn leave_before_missed_moves(world: &mut World, moves: usize, inviter: &st
 }
 
 async fn member_carries_out_the_leave(world: &mut World, moves: usize, inviter: &str) {
+    world.add_people("olga@a bob@b cara@b nina@a").await;
     let group = leave_before_missed_moves(world, moves, inviter).await;
     world.all_see(inviter, &group, "olga:owner bob:admin nina:member").await;
     for name in ["olga", "bob", "nina"] {
@@ -352,8 +352,23 @@ fn a_leave_before_a_missed_move_holds_if_another_member_invites_again() {
 #[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_leave_before_a_missed_move_holds_if_a_newcomer_invites_again() {
     story(async |world| {
+        world.add_people("olga@a bob@b cara@b nina@a").await;
         let group = leave_before_missed_moves(world, 1, "nina").await;
         // Nina was not in the former room, so she cannot check the leave.
+        world.online("bob").await;
+        world.all_see("bob nina", &group, "olga:owner bob:admin nina:member").await;
+    });
+}
+
+#[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
+fn a_leave_before_a_missed_move_holds_if_the_newcomer_is_a_contact() {
+    story(async |world| {
+        world.add_people("olga@a bob@b cara@b nina@a").await;
+        world.say("cara", &world.with("nina").await, "hello").await;
+        world.wait(5).await;
+        world.accept_all("nina").await;
+        let group = leave_before_missed_moves(world, 1, "nina").await;
         world.online("bob").await;
         world.all_see("bob nina", &group, "olga:owner bob:admin nina:member").await;
     });
@@ -414,6 +429,35 @@ fn a_member_who_has_missed_an_addition_does_not_undo_it_with_the_earlier_leave()
         world.online("cara").await;
         world.wait(60).await;
         world.all_see("dave", &group, "olga:owner bob:member cara:member dave:member").await;
+    });
+}
+
+#[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
+fn an_addition_is_repeated_if_a_member_who_has_missed_it_carries_out_the_earlier_leave() {
+    story(async |world| {
+        world.add_people("olga@a bob@b cara@b dave@a").await;
+        let group = world.group("olga", "bob cara dave").await;
+        world["cara"].client.leave(&group).await.expect("she is a member");
+        world.all_see("olga bob", &group, "olga:owner bob:member dave:member").await;
+        world.offline("bob").await;
+        world.offline("cara").await;
+        world.move_group("olga", &group).await;
+        world.change("olga", &group, "add", "cara").await;
+        world.wait(60).await;
+        world.pass_days(64).await;
+        world.offline("olga").await;
+        world.online("bob").await;
+        world.wait(60).await;
+        world["bob"].client.follow_room(&group, None).await.expect("he is asked");
+        world.wait(10).await;
+        world.online("cara").await;
+        world.wait(60).await;
+        world.online("olga").await;
+        world.wait(120).await;
+        world.all_see("olga dave", &group, "olga:owner bob:member cara:member dave:member").await;
+        world.joins("cara", &group).await;
+        world.all_hear_each_other("olga bob cara dave", &group).await;
     });
 }
 

@@ -10,9 +10,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use posthouse_crypto::room::RoomError;
 use posthouse_crypto::room::member::Room;
 use posthouse_spec::client::Refusal;
-use posthouse_spec::limits::MAX_DEPARTURES;
+use posthouse_spec::limits::{MAX_DEPARTURES, MAX_LISTED};
 use posthouse_spec::policy::PolicyRule;
-use posthouse_spec::room::{LeaveClaim, Membership, RoomKind};
+use posthouse_spec::room::{LeaveClaim, Membership, MembershipState, RoomKind};
 use posthouse_spec::{AccountId, DeviceId, Domain, RoomId, Signed};
 
 use super::key_packages::CheckedKeyPackage;
@@ -259,12 +259,14 @@ async fn propose(
             has_path: !renewed || renewal || !leaving_members.is_empty(),
         };
         let mut plan = plan::plan(&view, &wanted, &packages);
-        let decisions: Vec<_> = plan.taken.iter().filter_map(|change| decisions.remove(change)).collect();
-        plan.contents.memberships = (!decisions.is_empty()).then_some(decisions);
+        let mut decisions: Vec<_> = plan.taken.iter().filter_map(|change| decisions.remove(change)).collect();
         let due = leaving_members.iter().any(|leaving| leaving.due <= now);
         if plan.contents.leaves.is_empty() && (due || !plan.is_empty()) {
             plan.contents.leaves = leave_claims(state, &view, &plan, &leaving_members);
+            decisions.extend(earlier_leaves(&leaving_members, &plan.contents.leaves));
+            decisions.truncate(MAX_LISTED);
         }
+        plan.contents.memberships = (!decisions.is_empty()).then_some(decisions);
         // Every commit of this device also renews its leaf, if it has not done so.
         plan.contents.renew = !renewed || renewal;
         if plan.is_empty() && plan.contents.leaves.is_empty() {
@@ -376,6 +378,19 @@ fn leave_claims(
         !is_gone(&leaving.account) && state.check_leave(&leaving.claim).is_ok_and(|goes| !goes.is_empty())
     };
     leaving.iter().filter(holds).take(MAX_DEPARTURES).map(|leaving| leaving.claim.clone()).collect()
+}
+
+/// Returns the decisions behind the claims that answer an invitation. Their time lets a member who knows a later addition repeat it.
+fn earlier_leaves(leaving: &[Leaving], claims: &[Signed<LeaveClaim>]) -> Vec<Membership> {
+    let is_earlier = |leaving: &&Leaving| {
+        claims.contains(&leaving.claim) && leaving.claim.peek().is_ok_and(|claim| claim.left.is_some())
+    };
+    let decision = |leaving: &Leaving| Membership {
+        account: leaving.account,
+        state: MembershipState::Left,
+        time: leaving.time,
+    };
+    leaving.iter().filter(is_earlier).map(decision).collect()
 }
 
 /// Returns the key packages of devices that are not in the room yet.

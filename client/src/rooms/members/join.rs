@@ -124,7 +124,10 @@ pub(crate) fn join(
     requests::remove(tx.vault.db()?, &request.room)?;
     let mut room = enter_chat(tx, room, before.as_ref(), &known_as, &members, invited)?;
     if room.is_group() {
-        record_entry(tx, &room, welcome, decision, was_member)?;
+        // An own successor may have kept the chat open, although the account was out of this room.
+        let is_back_in_room = before.as_ref().is_some_and(RoomRow::is_over)
+            && chat_before.as_ref().is_some_and(|current| current.first_epoch.0 == 0);
+        record_entry(tx, &room, welcome, decision, was_member && !is_back_in_room)?;
         if !was_member {
             passed_history::set_adder(tx.vault.db()?, &room.room, &request.account)?;
             // A former member does not know what was deleted or edited in their absence.

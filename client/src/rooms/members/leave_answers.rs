@@ -3,18 +3,15 @@
 use std::iter::once;
 
 use posthouse_crypto::room::Outline;
-use posthouse_spec::account::KeyClaim;
 use posthouse_spec::card::Card;
 use posthouse_spec::cbor::List;
-use posthouse_spec::client::delivery::WelcomeDelivery;
 use posthouse_spec::limits::MAX_DEVICES;
 use posthouse_spec::room::{LeaveClaim, MembershipState};
 use posthouse_spec::{Millis, PublicKey, RoomId, Signed};
-use rusqlite::Connection;
 
+use super::welcome::Ended;
 use super::{devices, leaving, welcome};
-use crate::error::{ClientError, VaultError};
-use crate::model::room_summary::RoomState;
+use crate::error::ClientError;
 use crate::rooms::client_tx::ClientTx;
 use crate::rooms::moving::moved_accounts;
 use crate::rooms::teams::team_rule;
@@ -31,22 +28,17 @@ const ANSWERED_MEMBERS: usize = 4;
 pub(crate) fn send(tx: &mut ClientTx<'_>, request: &RequestRow) -> Result<(), ClientError> {
     let (db, account) = (tx.vault.db()?, tx.owner.account.id());
     let Some(welcome) = requests::welcome(db, &request.room)? else { return Ok(()) };
-    let Some((previous, ended)) = left_room(db, &welcome)? else { return Ok(()) };
+    let Some(Ended { previous, current, left }) = welcome::ended_membership(db, &welcome, &account)? else {
+        return Ok(());
+    };
     let Ok(room) = Outline::read(&welcome.group_info) else { return Ok(()) };
     // Only a device that was in the former room can check the claim, and the inviter may have come later.
-    let mut former = team_rule::homes(db, &ended)?;
+    let mut former = team_rule::homes(db, &current)?;
     former.remove(&account);
     let members =
         once(request.account).chain(room.accounts()).filter(|member| former.remove(member).is_some());
     let members: Vec<_> = members.take(ANSWERED_MEMBERS).collect();
 
-    let (left, joined) =
-        (memberships::of(db, &ended.chat, &account)?.membership.time, room::created(db, &ended.room)?);
-    // Version 0.3.0 has stored no time for a leave.
-    let left = if left == Millis(0) { tx.relay_time(joined) } else { left };
-    if leaving::stated_addition(&welcome, &account).is_some_and(|added| added > left) {
-        return Ok(());
-    }
     let mut leaves: Vec<_> = room.claims_of(&account).iter().map(|claim| claim.leaf_key).collect();
     // A leaf that has left shows the members which membership has ended.
     leaves.extend(leaving::unconfirmed_leaves(tx, &previous).first().filter(|_| leaves.len() < MAX_DEVICES));
@@ -62,22 +54,6 @@ pub(crate) fn send(tx: &mut ClientTx<'_>, request: &RequestRow) -> Result<(), Cl
     Ok(())
 }
 
-/// Returns the room that an invitation claims to continue, and its group's current room, if the user has left that group. A newcomer's
-/// hearsay is enough for an answer, because the members who get it check for themselves.
-fn left_room(db: &Connection, welcome: &WelcomeDelivery) -> Result<Option<(RoomId, RoomRow)>, VaultError> {
-    let Ok(KeyClaim { continues: Some(continues), .. }) = welcome.claim.peek() else { return Ok(None) };
-    let named = match welcome::previous_room(db, &continues)? {
-        Some(previous) => vec![previous.room],
-        None => continues.hearsay.unwrap_or_default().into_vec(),
-    };
-    for previous in named {
-        if let Some(current) = room::current(db, &previous)? {
-            return Ok((current.state == RoomState::Left).then_some((previous, current)));
-        }
-    }
-    Ok(None)
-}
-
 /// Processes the answer to an invitation. It does not count if somebody has added or removed the person since the leave.
 pub(crate) fn take(
     tx: &mut ClientTx<'_>,
@@ -89,8 +65,9 @@ pub(crate) fn take(
     };
     let db = tx.vault.db()?;
     let Some(mut room) = room::by_id(db, &room)?.filter(RoomRow::is_group) else { return Ok(()) };
-    let (known, ancestors) =
-        (memberships::of(db, &room.chat, &account)?, successors::ancestors(db, &room.room)?);
+    let (known, mut former) =
+        (memberships::of(db, &room.chat, &account)?, successors::former_rooms(db, &room.chat)?);
+    former.retain(|former| *former != room.room);
     // A time in the future would outweigh later decisions.
     let left = left.min(received);
     let Ok((state, _)) = tx.vault.room(&room.room) else { return Ok(()) };
@@ -116,7 +93,7 @@ pub(crate) fn take(
         })
     };
     let counts = match known.membership.state {
-        MembershipState::Added => known.membership.time <= left && ancestors.iter().any(has_left_in),
+        MembershipState::Added => known.membership.time <= left && former.iter().any(has_left_in),
         state => state == MembershipState::Left,
     };
     if counts {

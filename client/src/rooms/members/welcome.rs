@@ -7,9 +7,10 @@ use posthouse_crypto::{Account, KnownAccount, Verified, verify};
 use posthouse_spec::account::{Continues, KeyClaim, LeafClaim};
 use posthouse_spec::client::delivery::{Delivery, WelcomeDelivery};
 use posthouse_spec::room::RoomKind;
-use posthouse_spec::{Alias, DeviceId, Millis, PublicKey, RoomId};
+use posthouse_spec::{AccountId, Alias, DeviceId, Millis, PublicKey, RoomId};
 use rusqlite::Connection;
 
+use super::leaving;
 use crate::error::{ClientError, VaultError};
 use crate::model::room_summary::RoomState;
 use crate::rooms::client_tx::ClientTx;
@@ -93,8 +94,9 @@ pub(crate) fn take(tx: &mut ClientTx<'_>, welcome: &WelcomeDelivery) -> Result<(
         (_, None) if claim.claimant != own.id() => is_followed(tx.vault.db()?, &welcome.room)?,
         _ => false,
     };
+    let has_left = !asked && !back && ended_membership(tx.vault.db()?, welcome, &own.id())?.is_some();
     let answer = match standing {
-        Relationship::Contact | Relationship::Known if is_doubtful => Answer::Asking,
+        Relationship::Contact | Relationship::Known if is_doubtful || has_left => Answer::Asking,
         Relationship::Contact => Answer::Accepted,
         // The user agreed before, by following the inviter's link to the room or by having been a
         // member.
@@ -264,6 +266,42 @@ pub(crate) fn previous_room(db: &Connection, continues: &Continues) -> Result<Op
         }
     }
     Ok(invited.map(|room| Previous { room, is_vouched: true }))
+}
+
+/// A membership that the user has ended, and that an invitation only repeats.
+pub(crate) struct Ended {
+    /// The room that the invitation claims to continue.
+    pub(crate) previous: RoomId,
+    /// The last room of that group on this device.
+    pub(crate) current: RoomRow,
+    /// When the user left.
+    pub(crate) left: Millis,
+}
+
+/// Checks whether an invitation leads back into a group that the user has left, without a later addition. A newcomer's hearsay is
+/// enough, because it causes only a question to the user, and an answer that the former members check for themselves.
+pub(crate) fn ended_membership(
+    db: &Connection,
+    welcome: &WelcomeDelivery,
+    own: &AccountId,
+) -> Result<Option<Ended>, VaultError> {
+    let Ok(KeyClaim { continues: Some(continues), .. }) = welcome.claim.peek() else { return Ok(None) };
+    let named = match previous_room(db, &continues)? {
+        Some(previous) => vec![previous.room],
+        None => continues.hearsay.unwrap_or_default().into_vec(),
+    };
+    for previous in named {
+        let Some(current) = room::current(db, &previous)? else { continue };
+        let left = match memberships::of(db, &current.chat, own)?.membership.time {
+            // Version 0.3.0 has stored no time for a leave.
+            Millis(0) => room::created(db, &current.room)?,
+            time => time,
+        };
+        let is_ended = current.state == RoomState::Left
+            && leaving::stated_addition(welcome, own).is_none_or(|added| added <= left);
+        return Ok(is_ended.then_some(Ended { previous, current, left }));
+    }
+    Ok(None)
 }
 
 /// Accepts a contact's invitation if another device of this account has joined by it. Returns whether it did.

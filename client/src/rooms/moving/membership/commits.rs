@@ -196,6 +196,11 @@ fn learn(
     let Some(context) = owners::decided_context(db, &room.current)? else { return Ok(false) };
     let new = |state| rules::after(&known.membership, state, commit.time);
     if effect == MembershipState::Left {
+        let mut stated = commit.change.memberships.iter().flatten();
+        if let Some(stated) = stated.find(|stated| stated.account == *account && stated.state == effect) {
+            let left = rules::believed(stated, &known.membership, commit.time);
+            return Ok(room.is_current() && apply::learn(tx, room, &left, Some(account))?);
+        }
         // In a former room, the leave claim has said so already.
         let claimed =
             members::leaving(db, &room.room)?.into_iter().find(|leaving| leaving.account == *account);

@@ -116,14 +116,21 @@ fn last_admission(tx: &mut ClientTx<'_>, room: &RoomRow, sender: &AccountId) -> 
     let Some(context) = owners::decided_context(db, &room.current)? else {
         return Ok(member_since::last(db, room)?);
     };
-    let ancestors = successors::ancestors(db, &room.current)?;
-    let mut doubtful = successors::former_rooms(db, &room.chat)?;
-    doubtful.retain(|former| !ancestors.contains(former));
+    let mut doubtful = Vec::new();
+    // An admin in the current room has seen who was added again in its rivals.
+    let entered = room::by_id(db, &room.current)?.map(|current| entered_leaves(tx, &current, &context));
+    if entered.iter().flatten().all(|(_, account, role)| *account == own || *role == Role::Member) {
+        let db = tx.vault.db()?;
+        let ancestors = successors::ancestors(db, &room.current)?;
+        doubtful = successors::former_rooms(db, &room.chat)?;
+        doubtful.retain(|former| !ancestors.contains(former));
+    }
     doubtful.extend(room.is_current().then_some(room.room));
     let mut void = Vec::new();
     for id in doubtful {
         let db = tx.vault.db()?;
-        if let Some(successor) = room::by_id(db, &id)?
+        if member_since::of_room(db, &id)?.is_some()
+            && let Some(successor) = room::by_id(db, &id)?
             && successors::has_moved(db, &id)?
         {
             let mut entered = entered_leaves(tx, &successor, &context);
