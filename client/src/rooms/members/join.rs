@@ -124,7 +124,7 @@ pub(crate) fn join(
     requests::remove(tx.vault.db()?, &request.room)?;
     let mut room = enter_chat(tx, room, before.as_ref(), &known_as, &members, invited)?;
     if room.is_group() {
-        // An own successor may have kept the chat open, although the account was out of this room.
+        // Rejoining a closed room is a new admission, even if a successor that this device founded has kept the chat open.
         let is_back_in_room = before.as_ref().is_some_and(RoomRow::is_over)
             && chat_before.as_ref().is_some_and(|current| current.first_epoch.0 == 0);
         record_entry(tx, &room, welcome, decision, was_member && !is_back_in_room)?;
