@@ -106,7 +106,7 @@ impl Client {
     }
 
     /// Rejects the request of one person, or all requests. The senders are not notified and may ask
-    /// again. [`Client::accept`] still works afterwards.
+    /// again. [`Client::accept`] still works afterwards, for at least a month after the request was sent.
     ///
     /// # Errors
     /// There is no request from this alias, or the vault cannot be written.

@@ -5,14 +5,18 @@ use futures::future::BoxFuture;
 use posthouse_crypto::room::member::{forget_key_packages, key_package};
 use posthouse_runtime::task::pause;
 use posthouse_spec::Millis;
+use posthouse_spec::client::delivery::WelcomeDelivery;
 use posthouse_spec::client::http::{Base64, KeyPackageCounts, KeyPackageUpload};
-use posthouse_spec::limits::{KEY_PACKAGES_PER_DEVICE, LEAF_CLAIM_LIFETIME_MS, MAX_UPLOAD};
+use posthouse_spec::limits::{KEY_PACKAGES_PER_DEVICE, LEAF_CLAIM_LIFETIME_MS, MAX_UPLOAD, RETENTION_MS};
 use posthouse_spec::room::Suite;
 use reqwest::Method;
 
+use crate::clock;
 use crate::context::Context;
 use crate::error::ClientError;
 use crate::rooms::commits::key_packages::leaf_identity;
+use crate::vault::messages::deferred;
+use crate::vault::people::requests;
 use crate::vault::rooms::own_key_packages;
 use crate::vault::rooms::own_key_packages::Pending;
 
@@ -45,6 +49,31 @@ pub(crate) fn top_up(context: &Context) -> BoxFuture<'_, Result<(), ClientError>
     })
 }
 
+/// After each renewal of the last-resort package, deletes the private keys of packages that expired longer ago than an invitation can
+/// be on its way. Keys that stored invitations need are kept. The device must have caught up with its mailbox, which may hold more.
+pub(super) async fn forget_expired(context: &Context) -> Result<(), ClientError> {
+    // Packages are dated by the relay's clock. Both clocks must have reached this time, because either may be wrong.
+    let renewed = own_key_packages::last_renewal(
+        context.vault.read().await?.db()?,
+        clock::now(),
+        LAST_RESORT_RENEWAL_MS,
+    )?;
+    let Some(renewed) = renewed else { return Ok(()) };
+    let device = context.owner.device.device_id();
+    let own_package = |welcome: WelcomeDelivery| {
+        welcome.invited.iter().find(|invited| invited.device == device).map(|invited| invited.key_package)
+    };
+    let mut tx = context.vault.begin().await?;
+    own_key_packages::forget_older(tx.db()?, Millis(renewed.0.saturating_sub(LAST_RESORT_RENEWAL_MS)))?;
+    let mut needed = requests::filter_map_welcomes(tx.db()?, own_package)?;
+    needed.extend(deferred::filter_map_welcomes(tx.db()?, own_package)?);
+    let since = Millis(renewed.0.saturating_sub(RETENTION_MS));
+    if let Err(error) = forget_key_packages(tx.keys_with_packages()?, since, &needed) {
+        tracing::warn!(%error, "cannot delete expired key packages");
+    }
+    Ok(tx.commit().await?)
+}
+
 /// Withdraws the key packages of an earlier version, with which this device cannot join a grown room. The relay announces the
 /// device when it gets new ones, so the members of those rooms then add it.
 async fn withdraw_outdated(context: &Context) -> Result<(), ClientError> {
@@ -69,13 +98,6 @@ async fn make(context: &Context, suite: Suite, at_relay: u64) -> Result<bool, Cl
     let has_last_resort = own_key_packages::has_last_resort(tx.db()?, suite, recent)?;
     let missing = if at_relay < LOW_WATER { KEY_PACKAGES_PER_DEVICE as u64 - at_relay } else { 0 };
     let wanted = (0..missing).map(|_| false).chain((!has_last_resort).then_some(true));
-    if !has_last_resort {
-        // An invitation can wait at a relay for at most the time in which a last-resort package is
-        // the newest one.
-        if let Err(error) = forget_key_packages(tx.keys_with_packages()?, recent) {
-            tracing::warn!(%error, "cannot delete expired key packages");
-        }
-    }
     let mut made = false;
     for last_resort in wanted {
         pause().await;

@@ -16,7 +16,7 @@ use super::liveness::{Liveness, PING_AFTER};
 use super::slots::Slots;
 use super::submit::{Submitter, nothing_to_send};
 use super::upload_wait::{GRACE, UploadWait, has_small_work};
-use super::{imports, past_epochs, receive, renames, room_changes, slots, uploads, work};
+use super::{imports, key_packages, past_epochs, receive, renames, room_changes, slots, uploads, work};
 use crate::clock;
 use crate::connection::socket;
 use crate::connection::socket::{Reader, Received, Writer};
@@ -36,8 +36,8 @@ const TAKE_ITEMS: usize = 512;
 const TAKE_BYTES: usize = 1024 * 1024;
 /// Timeout for the answer to the hello.
 const READY_TIMEOUT: Duration = Duration::from_secs(30);
-/// Interval between checks for past epochs whose retention is over.
-const EPOCHS_AFTER: Duration = Duration::from_secs(60 * 60);
+/// Interval between checks for past epochs and key packages whose retention is over.
+const EXPIRY_CHECK_AFTER: Duration = Duration::from_secs(60 * 60);
 /// Action for error texts.
 const DOING: &str = "exchange messages";
 /// Timeout for closing the connection.
@@ -93,7 +93,7 @@ pub(super) async fn run(context: &Context, emitter: &Emitter, mode: Mode) -> Res
         held: receive::Held::default(),
         liveness: Liveness::heard_now(),
         part_answered: Instant::now(),
-        epochs_checked: None,
+        expiry_checked: None,
     };
     context.signals.set_caught_up(false);
     let mut is_renamed = false;
@@ -231,8 +231,8 @@ struct Connection<'a> {
     liveness: Liveness,
     /// Time of the last ping during the transfer of a large item.
     part_answered: Instant,
-    /// Time of the last check for expired epochs.
-    epochs_checked: Option<Instant>,
+    /// Time of the last check for expired keys.
+    expiry_checked: Option<Instant>,
 }
 
 impl Connection<'_> {
@@ -242,7 +242,7 @@ impl Connection<'_> {
             self.slots.feed(self.context, self.emitter, &self.out).await?;
             self.acknowledge();
             self.note_caught_up().await?;
-            self.forget_expired_epochs().await?;
+            self.forget_expired_keys().await?;
             let now = Instant::now();
             let is_in_call = self.context.calls.is_in_call();
             let ends_when_done = self.once || rest::is_wanted() && !is_in_call;
@@ -371,14 +371,15 @@ impl Connection<'_> {
         Ok(())
     }
 
-    /// Deletes the secrets of expired epochs once the mailbox is read, and then at intervals. The interval ends with a sign of life
-    /// from the relay, because a device that wakes from a long sleep has unread mail again.
-    async fn forget_expired_epochs(&mut self) -> Result<(), ClientError> {
+    /// Deletes the secrets of expired epochs and key packages once the mailbox is read, and then at intervals. The interval ends
+    /// with a sign of life from the relay, because a device that wakes from a long sleep has unread mail again.
+    async fn forget_expired_keys(&mut self) -> Result<(), ClientError> {
         if self.caught_up
-            && self.epochs_checked.is_none_or(|checked| self.liveness.heard >= checked + EPOCHS_AFTER)
+            && self.expiry_checked.is_none_or(|checked| self.liveness.heard >= checked + EXPIRY_CHECK_AFTER)
         {
-            self.epochs_checked = Some(self.liveness.heard);
+            self.expiry_checked = Some(self.liveness.heard);
             past_epochs::forget_expired(&self.context.vault, clock::now()).await?;
+            key_packages::forget_expired(self.context).await?;
         }
         Ok(())
     }

@@ -186,6 +186,11 @@ pub(crate) async fn forget_expired_epochs(context: &Context, now: Millis) -> Res
     super::past_epochs::forget_expired(&context.vault, now).await
 }
 
+/// Deletes the private keys of expired key packages, as after catching up.
+pub(crate) async fn forget_expired_key_packages(context: &Context) -> Result<(), ClientError> {
+    super::key_packages::forget_expired(context).await
+}
+
 /// Erases deleted data at intervals. Never returns.
 pub(crate) async fn erase(context: &Context) {
     super::expiry::erase(context).await;

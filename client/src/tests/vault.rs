@@ -3,18 +3,22 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use posthouse_crypto::room::member::{NewKeyPackage, forget_key_packages};
+use posthouse_crypto::room::member::{NewKeyPackage, forget_key_packages, key_package};
+use posthouse_spec::limits::RETENTION_MS;
 use posthouse_spec::room::Suite;
 use posthouse_spec::{KeyPackageHash, Millis};
 use tempfile::TempDir;
 use zeroize::Zeroizing;
 
 use super::world::World;
+use crate::clock;
 use crate::error::{ClientError, VaultError};
 use crate::model::message::Conversation;
 use crate::model::message::MessageState;
 use crate::model::message::Page;
 use crate::profile::{KeyProtection, Profile, Unlock};
+use crate::rooms::commits::key_packages::leaf_identity;
+use crate::sync::testing;
 use crate::vault::Vault;
 use crate::vault::account::enrolments::NewDeviceKeys;
 use crate::vault::db::mls;
@@ -382,11 +386,40 @@ async fn the_secrets_of_key_packages_are_read_only_when_they_are_needed() {
     // A transaction that is dropped makes the vault read its keys again.
     drop(vault.begin().await.expect("a transaction"));
     let mut tx = vault.begin().await.expect("a transaction");
-    assert_eq!(forget_key_packages(tx.keys(), Millis(u64::MAX)).expect("none"), 0);
+    assert_eq!(forget_key_packages(tx.keys(), Millis(u64::MAX), &[]).expect("none"), 0);
     assert_eq!(
-        forget_key_packages(tx.keys_with_packages().expect("keys"), Millis(u64::MAX)).expect("one"),
+        forget_key_packages(tx.keys_with_packages().expect("keys"), Millis(u64::MAX), &[]).expect("one"),
         1
     );
     tx.commit().await.expect("durable");
     assert_eq!(counts().await, (others, others));
+}
+
+#[tokio::test]
+async fn a_renewal_deletes_the_secrets_of_key_packages_that_are_120_days_older() {
+    let world = World::new();
+    let alice = world.person("alice").await;
+    let (context, suite) = (alice.context(), Suite::Classic);
+    let secrets_after = async |days: &[u64]| {
+        let mut tx = context.vault.begin().await.expect("a transaction");
+        for day in days {
+            let (identity, created) = (leaf_identity(&context.owner), Millis(day * 24 * 60 * 60 * 1000));
+            let package =
+                key_package(tx.keys(), &identity, suite, true, &mut rand::rng(), created).expect("made");
+            own_key_packages::insert(tx.db().expect("db"), suite, true, &package, created).expect("kept");
+        }
+        let pending = own_key_packages::pending(tx.db().expect("db"), suite).expect("rows");
+        own_key_packages::uploaded(tx.db().expect("db"), &pending).expect("marked");
+        tx.commit().await.expect("durable");
+        testing::forget_expired_key_packages(context).await.expect("checked");
+        let mut tx = context.vault.begin().await.expect("a transaction");
+        let due = own_key_packages::last_renewal(tx.db().expect("db"), clock::now(), RETENTION_MS);
+        assert_eq!(due.expect("rows"), None, "once is enough");
+        // This only counts them, because the transaction is dropped.
+        forget_key_packages(tx.keys_with_packages().expect("keys"), Millis(u64::MAX), &[]).expect("readable")
+    };
+    assert_eq!(secrets_after(&[1, 3]).await, 2, "by the device's clock, both have expired long ago");
+    assert_eq!(secrets_after(&[122]).await, 2, "that of day 1 is gone");
+    assert_eq!(secrets_after(&[153]).await, 2, "that of day 3 is gone, although its row went earlier");
+    assert_eq!(secrets_after(&[99_000]).await, 3, "a date in the future deletes nothing");
 }

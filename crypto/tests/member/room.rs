@@ -348,8 +348,9 @@ fn a_last_resort_key_package_opens_more_than_one_room() {
     let invitation = room.invite(&mut alice.keys, &[package.bytes]).expect("Alice invites");
     let welcome = invitation.welcome.expect("somebody is added");
     let lapses = crate::support::NOW.after(LEAF_CLAIM_LIFETIME_MS);
-    assert_eq!(forget_key_packages(&mut bob.keys, lapses), Ok(0), "it may still be claimed");
-    assert_eq!(forget_key_packages(&mut bob.keys, lapses.after(1)), Ok(1));
+    assert_eq!(forget_key_packages(&mut bob.keys, lapses, &[]), Ok(0), "it may still be claimed");
+    assert_eq!(forget_key_packages(&mut bob.keys, lapses.after(1), &[package.hash]), Ok(0), "it is needed");
+    assert_eq!(forget_key_packages(&mut bob.keys, lapses.after(1), &[]), Ok(1));
     let late = Room::join(&mut bob.keys, &welcome, &invitation.group_info);
     assert_eq!(late.unwrap_err(), RoomError::NoKeyPackage);
     assert!(Room::load(&bob.keys, &RoomId::new([0; 32])).is_ok(), "rooms that it has opened go on");

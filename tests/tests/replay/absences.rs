@@ -37,6 +37,19 @@ fn an_expired_invitation_to_a_group_comes_again_as_a_request() {
 }
 
 #[test]
+fn a_request_keeps_its_messages_after_its_key_package_has_expired() {
+    story(async |world| {
+        world.add_people("alice@a bob@a").await;
+        world.say("alice", &world.with("bob").await, "tulips").await;
+        world.wait(30).await;
+        world.offline("alice").await;
+        world.pass_days(200).await;
+        world.accept_all("bob").await;
+        world.gets("bob", &world.with("alice").await, "tulips").await;
+    });
+}
+
+#[test]
 fn a_direct_chat_works_after_its_invitation_has_expired() {
     story(async |world| {
         world.add_people("alice@a bob@a").await;

@@ -122,7 +122,7 @@ pub(crate) fn take(tx: &mut ClientTx<'_>, welcome: &WelcomeDelivery) -> Result<(
     if is_void {
         requests::remove(tx.vault.db()?, &welcome.room)?;
     }
-    // Invitations by blocked accounts are stored, too. The room is joined if they are unblocked.
+    // Invitations by blocked accounts are stored, too. The room is joined if they are unblocked while the device has the key.
     requests::insert(tx.vault.db()?, &request, Some(welcome))?;
     if let Some(continues) = &claim.continues
         && continues.room == welcome.room

@@ -4,6 +4,7 @@
 use posthouse_spec::RoomId;
 use posthouse_spec::cbor::Cbor as _;
 use posthouse_spec::client::Delivery;
+use posthouse_spec::client::delivery::WelcomeDelivery;
 use rusqlite::{Connection, params};
 
 use crate::error::VaultError;
@@ -65,6 +66,21 @@ pub(crate) fn next(
         params![room.as_bytes(), int(after), limit],
         |row| Ok(DeferredItem { id: number(row, "id")?, item: cbor(row, "item")? }),
     )
+}
+
+/// Returns what `select` takes from each readable Welcome in the queues. Together, they may not fit in memory.
+pub(crate) fn filter_map_welcomes<T>(
+    db: &Connection,
+    select: impl Fn(WelcomeDelivery) -> Option<T>,
+) -> Result<Vec<T>, VaultError> {
+    let selected =
+        db.all("SELECT item FROM held WHERE substr(item, 1, 2) <> x'8201'", &[], |row| {
+            match cbor(row, "item") {
+                Ok(Delivery::Welcome(welcome)) => Ok(select(welcome)),
+                _ => Ok(None),
+            }
+        })?;
+    Ok(selected.into_iter().flatten().collect())
 }
 
 /// Removes an item that was processed.

@@ -124,6 +124,16 @@ pub(crate) fn welcome(db: &Connection, room: &RoomId) -> Result<Option<WelcomeDe
     )
 }
 
+/// Returns what `select` takes from each readable Welcome that was not refused. Together, they may not fit in memory.
+pub(crate) fn filter_map_welcomes<T>(
+    db: &Connection,
+    select: impl Fn(WelcomeDelivery) -> Option<T>,
+) -> Result<Vec<T>, VaultError> {
+    let text = "SELECT delivery FROM requests WHERE standing <> 'blocked' AND delivery IS NOT NULL";
+    let selected = db.all(text, &[], |row| Ok(cbor(row, "delivery").ok().and_then(&select)))?;
+    Ok(selected.into_iter().flatten().collect())
+}
+
 /// Returns all invitations that were not refused, oldest first, except those to successors.
 pub(crate) fn open(db: &Connection) -> Result<Vec<RequestRow>, VaultError> {
     db.all(

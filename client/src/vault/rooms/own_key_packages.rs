@@ -54,6 +54,25 @@ pub(crate) fn has_last_resort(db: &Connection, suite: Suite, since: Millis) -> R
     db.one(text, params![int(suite.code()), int(since.0)], first)
 }
 
+/// Returns when the newest key package up to `now` was created, if [`forget_older`] would forget one that is more than `gap_ms` older.
+pub(crate) fn last_renewal(db: &Connection, now: Millis, gap_ms: u64) -> Result<Option<Millis>, VaultError> {
+    db.optional(
+        "SELECT newest FROM key_packages, (SELECT max(created) AS newest FROM key_packages WHERE created <= ?)
+         WHERE uploaded = 1 AND NOT is_outdated AND created < newest - ? LIMIT 1",
+        params![int(now.0), int(gap_ms)],
+        |row| Ok(Millis(number(row, "newest")?)),
+    )
+}
+
+/// Forgets the key packages that were created before this time, unless they remain to be uploaded or withdrawn.
+pub(crate) fn forget_older(db: &Connection, time: Millis) -> Result<(), VaultError> {
+    db.run(
+        "DELETE FROM key_packages WHERE uploaded = 1 AND NOT is_outdated AND created < ?",
+        params![int(time.0)],
+    )?;
+    Ok(())
+}
+
 /// Deletes the uploaded last-resort key packages, so that new ones are created.
 pub(crate) fn forget_last_resorts(db: &Connection) -> Result<(), VaultError> {
     db.run("DELETE FROM key_packages WHERE last_resort = 1 AND uploaded = 1", &[])?;

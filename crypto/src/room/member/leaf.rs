@@ -81,16 +81,22 @@ pub fn key_package(
     })
 }
 
-/// Deletes the private keys of key packages that expired before `since`, and returns their number.
+/// Deletes the private keys of key packages that expired before `since`, except those in `kept`, and returns their number.
 /// A device that is stolen later cannot decrypt old invitations with them.
 ///
 /// # Errors
 /// The stored keys are damaged.
-pub fn forget_key_packages(keys: &mut Keys, since: Millis) -> Result<usize, RoomError> {
+pub fn forget_key_packages(
+    keys: &mut Keys,
+    since: Millis,
+    kept: &[KeyPackageHash],
+) -> Result<usize, RoomError> {
     // This device has signed the claims, so they need no verification.
     let lapsed = |package: &KeyPackage| {
         let claim = signed_claim(package.leaf_node()).ok().and_then(|signed| signed.peek().ok());
         claim.is_some_and(|claim| claim.not_after < since)
+            && !to_bytes(&MlsMessageOut::from(package.clone()))
+                .is_ok_and(|bytes| kept.contains(&key_package_hash(&bytes)))
     };
     keys.store().forget_key_packages(lapsed).map_err(|error| RoomError::BadState(error.to_string()))
 }
