@@ -32,11 +32,11 @@ impl Message {
             let name = if file.name.is_empty() { "a file" } else { &file.name };
             add_line(&mut text, &format!("[{name}, not in the export]"));
         }
-        match self.kind {
-            Kind::Deleted if text.is_empty() => None,
-            Kind::Omitted if text.is_empty() => Some(ABSENT.to_owned()),
-            _ => Some(text),
+        let has_no_trace = self.placeholder.is_none() && self.files.is_empty();
+        if self.kind == Kind::Omitted && (has_no_trace || text.is_empty()) {
+            add_line(&mut text, ABSENT);
         }
+        Some(text).filter(|text| self.kind != Kind::Deleted || !text.is_empty())
     }
 }
 

@@ -41,6 +41,14 @@ fn the_marked_lines_of_an_iphone_keep_their_names() {
 }
 
 #[test]
+fn only_the_name_in_the_first_line_can_be_that_of_the_group() {
+    let lines = ["You added Cleo", "Cleo: \u{200e}Hello", "Ann: Hi", "Ben: Welcome"];
+    let content = read(lines.map(|line| format!("[14.08.24, 21:00:00] {line}\r\n")).concat()).unwrap();
+    assert_eq!(content.lines(), ["You added Cleo", "Cleo: Hello", "Ann: Hi", "Ben: Welcome"]);
+    assert_eq!(content.count(Remark::GuessedKind), 1);
+}
+
+#[test]
 fn a_head_without_a_dash_does_not_swallow_the_name() {
     for head in
         ["14. 8. 2018. 21:25:15", "8/14/18, 9:25:15 PM", "14/08/2018, 21:25:15:", "8/14/18, 9:25:15 PM:"]

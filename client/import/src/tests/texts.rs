@@ -109,6 +109,14 @@ fn files_that_a_tool_has_added_to_a_slack_export_are_found() {
 }
 
 #[test]
+fn a_caption_says_that_its_picture_was_left_out() {
+    let content = read(
+        r#"{"messages": [{"id": 1, "date_unixtime": 1710500000, "photo": "(File not included.)", "text": "Look"}]}"#,
+    );
+    assert_eq!(content.unwrap().messages[0].stored_text().unwrap(), "Look\n[not in the export]");
+}
+
+#[test]
 fn the_invalid_json_that_telegram_writes_is_read() {
     let content = read(
         r#"{"messages": [

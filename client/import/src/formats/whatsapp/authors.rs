@@ -29,14 +29,17 @@ struct Usage {
 #[derive(Default)]
 pub(super) struct Authors {
     names: BTreeMap<String, Usage>,
-    /// The name in the first line. In a group on an iPhone, it is that of the group.
+    /// The name in the first line, which is empty if that line has none. In a group on an iPhone, it is that of the group.
     first: Option<String>,
 }
 
 impl Authors {
     /// Adds what follows a head.
     pub(super) fn add(&mut self, rest: &str, is_marked: bool) {
-        let Some((sender, text)) = sender_and_text(rest) else { return };
+        let Some((sender, text)) = sender_and_text(rest) else {
+            self.first.get_or_insert_default();
+            return;
+        };
         let name = visible(sender);
         if self.names.len() >= MAX_NAMES || name.len() > 4 * MAX_NAME {
             return;
