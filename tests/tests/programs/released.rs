@@ -5,11 +5,13 @@ use std::os::unix::fs::PermissionsExt as _;
 use std::path::{Path, PathBuf};
 
 use anyhow::{Context as _, Result, ensure};
+use posthouse_client::{Client, Profile, Unlock};
 use posthouse_tests::postgres::{PostgresServer, run_again_with_shards, with_schema};
 use posthouse_tests::{CliUser, Network, Programs, RelayProcess, Room};
-use serde_json::Value;
+use serde_json::{Value, json};
 
 use super::files::{random_file, received, save_and_compare};
+use super::webhooks::Server;
 
 /// Keeps the old messages that wait at the relays, which would otherwise have expired.
 pub(super) const KEEP: (&str, &str) = ("POSTHOUSE_LIMITS_RETENTION_DAYS", "3650");
@@ -180,10 +182,24 @@ async fn files_and_a_database_of_a1bf9d2f_go_on() -> Result<()> {
     files_and_a_database_go_on("a1bf9d2f", Ok).await
 }
 
+#[tokio::test]
+async fn files_and_a_database_of_0_4_0_go_on() -> Result<()> {
+    files_and_a_database_go_on("0.4.0", Ok).await
+}
+
+#[tokio::test]
+async fn files_and_shards_of_0_4_0_go_on() -> Result<()> {
+    files_and_a_dump_go_on("0.4.0", "b.localhost.shards.sql", Ok).await
+}
+
 pub(super) async fn files_and_a_database_go_on(release: &str, system: System) -> Result<()> {
+    files_and_a_dump_go_on(release, "b.localhost.sql", system).await
+}
+
+async fn files_and_a_dump_go_on(release: &str, dump: &str, system: System) -> Result<()> {
     let Some(server) = PostgresServer::start().await? else { return Ok(()) };
     let released = Programs::workspace().join("tests/released").join(release);
-    server.load(&released.join("b.localhost.sql")).await?;
+    server.load(&released.join(dump)).await?;
     let mut network = Network::new()?;
     for (domain, database) in [("a.localhost", String::new()), ("b.localhost", server.url())] {
         let relay = network.add(domain).await?;
@@ -219,6 +235,11 @@ async fn backups_of_0_3_0_restore_a_relay_and_a_history() -> Result<()> {
 #[tokio::test]
 async fn backups_of_a1bf9d2f_restore_a_relay_and_a_history() -> Result<()> {
     backups_restore_a_relay_and_a_history("a1bf9d2f", Ok).await
+}
+
+#[tokio::test]
+async fn backups_of_0_4_0_restore_a_relay_and_a_history() -> Result<()> {
+    backups_restore_a_relay_and_a_history("0.4.0", Ok).await
 }
 
 pub(super) async fn backups_restore_a_relay_and_a_history(release: &str, system: System) -> Result<()> {
@@ -278,8 +299,13 @@ async fn an_import_a_team_and_a_move_of_a1bf9d2f_go_on() -> Result<()> {
     an_import_a_team_and_a_move_go_on("a1bf9d2f").await
 }
 
-async fn an_import_a_team_and_a_move_go_on(release: &str) -> Result<()> {
-    let released = Programs::workspace().join("tests/released").join(release);
+#[tokio::test]
+async fn an_import_a_team_and_a_move_of_0_4_0_go_on() -> Result<()> {
+    an_import_a_team_and_a_move_go_on("0.4.0").await
+}
+
+/// Starts the first relay of a release, with its directory.
+async fn start_organisation(released: &Path) -> Result<Network> {
     let mut network = Network::new()?;
     let relay = network.add("a.localhost").await?;
     copy(&released.join("a.localhost"), &relay.data())?;
@@ -287,6 +313,12 @@ async fn an_import_a_team_and_a_move_go_on(release: &str) -> Result<()> {
     relay.set_variable("POSTHOUSE_DIRECTORY_ENABLED", "true");
     relay.use_postgres("")?;
     relay.start().await?;
+    Ok(network)
+}
+
+async fn an_import_a_team_and_a_move_go_on(release: &str) -> Result<()> {
+    let released = Programs::workspace().join("tests/released").join(release);
+    let network = start_organisation(&released).await?;
     let person = |name| person(&network, &released, Ok, name, "a.localhost");
     let (alice, dora) = (person("alice")?, person("dora")?);
 
@@ -305,6 +337,65 @@ async fn an_import_a_team_and_a_move_go_on(release: &str) -> Result<()> {
     let erik = CliUser::register(&network, "erik@a.localhost").await?;
     network.relay("a.localhost").admin(&["teams", "add", "Growers", "erik"]).await?;
     group(&alice, "Greenhouse").await?.await_member(&alice, erik.alias()).await
+}
+
+#[tokio::test]
+async fn a_link_a_webhook_and_the_history_for_newcomers_of_0_4_0_go_on() -> Result<()> {
+    let released = Programs::workspace().join("tests/released/0.4.0");
+    let network = start_organisation(&released).await?;
+    let bob = person(&network, &released, Ok, "bob", "a.localhost")?;
+    let orchard = group(&bob, "Orchard").await?;
+
+    let erik = CliUser::register(&network, "erik@a.localhost").await?;
+    let server = Server::start(&bob).await?;
+    erik.ok(&["room", "join", fs::read_to_string(released.join("orchard.link"))?.trim()]).await?;
+    orchard.await_member(&erik, bob.alias()).await?;
+    orchard.expect(&erik, &["@bob the apples are ripe"]).await?;
+    let passed_on = orchard.line(&erik, "@bob the apples are ripe").await?;
+    let notice = &passed_on["notice"];
+    ensure!(notice["notice"] == "passed-on" && notice["unconfirmed"] == false, "{passed_on}");
+
+    let url = fs::read_to_string(released.join("orchard.webhook"))?;
+    server.say(&url.trim()[url.find("/hooks/").context("no webhook")?..], "frost tonight").await?;
+    orchard.expect(&erik, &["@bob the apples are ripe", "frost tonight"]).await
+}
+
+#[tokio::test]
+async fn a_draft_a_call_a_mention_and_the_people_of_0_4_0_are_kept() -> Result<()> {
+    let released = Programs::workspace().join("tests/released/0.4.0");
+    let network = start_organisation(&released).await?;
+    let person = |name| person(&network, &released, Ok, name, "a.localhost");
+    let (alice, bob, dora) = (person("alice")?, person("bob")?, person("dora")?);
+
+    let unlock = Unlock::Passphrase("the passphrase of bob".to_owned().into());
+    let client = Client::open(&Profile::locate(Some(bob.home()), "default")?, unlock).await?;
+    let drafts = client.drafts(None).await?;
+    ensure!(
+        matches!(&drafts[..], [only] if only.text == "not sent yet" && only.files.len() == 1),
+        "{drafts:?}"
+    );
+    let content = client.read_draft_file(&drafts[0].files[0].id, 0).await?;
+    ensure!(content == "pruning.txt\n".repeat(3000).as_bytes(), "the file of the draft has changed");
+    client.close().await?;
+
+    let chat = bob.ok(&["history", alice.alias()]).await?;
+    ensure!(chat.iter().any(|line| line["notice"]["outcome"] == "missed"), "{chat:?}");
+    for (who, kind) in [(&bob, "mention"), (&alice, "reaction")] {
+        let found = who.rpc()?.call("activity", json!({})).await?;
+        let entry = &found["activity"][0];
+        ensure!(entry["kind"] == kind && entry["message"]["text"] == "@bob the apples are ripe", "{found}");
+    }
+
+    let listed = network.relay("a.localhost").admin(&["people", "list", "scarecrow"]).await?;
+    ensure!(listed.contains("bot"), "{listed}");
+    // Dora was renamed, and her former address still leads to her. By now, she may have to renew her key packages.
+    dora.ok(&["inbox"]).await?;
+    let erik = CliUser::register(&network, "erik@a.localhost").await?;
+    erik.deliver(&["send", "dora@a.localhost", "hello"]).await?;
+    dora.await_request(&erik).await?;
+    let known = dora.ok(&["whoami"]).await?;
+    ensure!(known[0]["alias"] == "dora.roth@a.localhost", "{known:?}");
+    Ok(())
 }
 
 /// An old and a new relay, each with a person who has the old program and one who has the new one.

@@ -40,14 +40,18 @@ impl Ops {
     }
 
     pub(crate) async fn serve(&self) -> Result<Server> {
-        let mut command = self.bot.start_interactive(&["webhook", "serve", "--listen", "127.0.0.1:0"])?;
-        let address =
-            command.next_of("webhook-serving").await?["address"].as_str().context("no address")?.to_owned();
-        Ok(Server { command, address })
+        Server::start(&self.bot).await
     }
 }
 
 impl Server {
+    pub(crate) async fn start(bot: &CliUser) -> Result<Self> {
+        let mut command = bot.start_interactive(&["webhook", "serve", "--listen", "127.0.0.1:0"])?;
+        let address =
+            command.next_of("webhook-serving").await?["address"].as_str().context("no address")?.to_owned();
+        Ok(Self { command, address })
+    }
+
     /// Writes all of a request before it reads, as simple tools do. Returns the status and the body of the answer.
     async fn raw(&self, head: &str, body: &[u8]) -> Result<String> {
         let mut stream = TcpStream::connect(&self.address).await?;
@@ -69,7 +73,7 @@ impl Server {
         self.raw(&format!("POST {path} HTTP/1.1\r\nContent-Length: {}", body.len()), body.as_bytes()).await
     }
 
-    async fn say(&self, path: &str, text: &str) -> Result<()> {
+    pub(crate) async fn say(&self, path: &str, text: &str) -> Result<()> {
         self.expect(path, &json!({ "text": text }).to_string(), "200 ok").await
     }
 }

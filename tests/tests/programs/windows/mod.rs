@@ -107,7 +107,7 @@ async fn a_killed_client_loses_nothing() -> Result<()> {
 #[ignore = "needs wine: `.ci/cross windows` runs it"]
 async fn the_vaults_of_all_releases_go_on() -> Result<()> {
     released::group_goes_on(None, CliUser::on_windows).await?;
-    for release in ["24d84ff3", "0.2.0", "0.3.0"] {
+    for release in ["24d84ff3", "0.2.0", "0.3.0", "0.4.0"] {
         released::files_and_a_database_go_on(release, CliUser::on_windows).await?;
         released::backups_restore_a_relay_and_a_history(release, CliUser::on_windows).await?;
     }
