@@ -124,10 +124,8 @@ async fn released_programs_found_a_group_that_grows_when_its_last_member_has_upd
     group.expect(&otto, &["at the limit"]).await?;
 
     let otto = &updated(network, otto);
-    // One command may not be enough: if his renewal loses against Olga's commit, he repeats it a minute later.
-    let online = otto.go_online().await?;
+    otto.ok(&["--timeout", "60", "inbox"]).await?;
     await_devices(group, olga, 209).await?;
-    online.terminate().await?;
     let nora = &CliUser::register(network, "nora@b.localhost").await?;
     nora.ok(&["room", "join", link, "--timeout", "2"]).await?;
     await_devices(group, olga, 210).await?;
