@@ -483,6 +483,7 @@ fn retry_own_changes(tx: &mut ClientTx<'_>, room: &RoomId) -> Result<(), ClientE
     let due = tx.now.after(retry_delay(losses, rand::random()));
     changes::requeue(tx.vault.db()?, room, due, false)?;
     members::delay_leaving(tx.vault.db()?, room, due)?;
+    leaf_renewal::after_loss(tx, room)?;
     tx.work = true;
     Ok(())
 }

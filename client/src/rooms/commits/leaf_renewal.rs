@@ -29,7 +29,7 @@ const FOR_EACH_PAIR_MS: u64 = 50;
 const FOR_EACH_LEAF_MS: u64 = 5_000;
 /// Maximum random part of a delay, milliseconds. The vault shortens delays of more than a day.
 const LONGEST_MS: u64 = 22 * 60 * 60 * 1_000;
-/// Delay after an attempt whose result is unknown, milliseconds.
+/// Delay after an attempt that has lost, or whose result is unknown, milliseconds.
 const AGAIN_MS: u64 = 60_000;
 
 /// Plans the renewal in a room that this device has just joined.
@@ -104,6 +104,16 @@ pub(crate) fn schedule(tx: &mut ClientTx<'_>, room: &RoomId, leaves: usize) -> R
 pub(crate) fn postpone(tx: &mut ClientTx<'_>, room: &RoomId) -> Result<(), ClientError> {
     let due: Millis = tx.now.after(AGAIN_MS);
     Ok(leaf_renewals::set_due(tx.vault.db()?, room, due)?)
+}
+
+/// Repeats a renewal at once after it has lost to another commit, if the leaf is from an earlier version. Other people may be waiting for
+/// this renewal to join, and a single command would end before a delay.
+pub(crate) fn after_loss(tx: &mut ClientTx<'_>, room: &RoomId) -> Result<(), ClientError> {
+    if !tx.vault.room(room)?.0.supports_large_groups() {
+        let now = tx.now;
+        leaf_renewals::set_due(tx.vault.db()?, room, now)?;
+    }
+    Ok(())
 }
 
 /// Returns the time within which a device that is online renews its leaf, milliseconds. In a large room it may never do so.

@@ -123,6 +123,8 @@ async fn released_programs_found_a_group_that_grows_when_its_last_member_has_upd
     group.say(olga, "at the limit").await?;
     group.expect(&otto, &["at the limit"]).await?;
 
+    // Otto has not seen this commit when he starts to renew his leaf, so that his first attempt loses.
+    olga.ok(&["room", "policy", "All", "--change", "owner"]).await?;
     let otto = &updated(network, otto);
     otto.ok(&["--timeout", "60", "inbox"]).await?;
     await_devices(group, olga, 209).await?;
