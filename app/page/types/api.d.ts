@@ -3415,7 +3415,7 @@ export interface Lines {
     known: number;
     /** Number of messages of earlier imports whose text, author or time has changed. */
     corrected: number;
-    /** Number of invalid lines that were skipped. */
+    /** Number of invalid lines that were skipped, or of the problems that the preview of an export counts. */
     skipped: number;
     /** Number of files that were skipped because they are damaged in the export. */
     damaged_files: number;

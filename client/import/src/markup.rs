@@ -66,6 +66,14 @@ pub(crate) fn write(text: &StyledText) -> String {
     lines.join("\n")
 }
 
+/// Returns what must stand between a link and the text after it, so that this text does not become a part of the link.
+pub(crate) fn link_end(after: &str) -> Option<char> {
+    after
+        .trim_start_matches(|c| CLOSERS.contains(&c) || DELIMITERS.contains(&c))
+        .starts_with(|c: char| c.is_alphanumeric() || "-/'#=+%@".contains(c))
+        .then_some(JOINER)
+}
+
 /// Returns a quote, with its author in the first line.
 pub(crate) fn write_quote(quote: &Quote) -> String {
     let author = quote.author.as_ref().map(|name| write(&StyledText::plain(&format!("{name}:"))) + "\n");

@@ -41,7 +41,8 @@ pub(super) fn imported(
         text.push_str(&format!(", {} corrected", counted(corrected, "was", "were")));
     }
     if skipped > 0 {
-        text.push_str(&format!(", {} skipped", counted(skipped, "bad line", "bad lines")));
+        // Some problems lose nothing, such as a line that is kept as a part of the message before it.
+        text.push_str(&format!(", {} found", counted(skipped, "problem", "problems")));
     }
     if damaged > 0 {
         text.push_str(&format!(", {} skipped", counted(damaged, "damaged file", "damaged files")));

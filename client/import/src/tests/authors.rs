@@ -41,6 +41,14 @@ fn the_marked_lines_of_an_iphone_keep_their_names() {
 }
 
 #[test]
+fn a_marked_line_that_names_its_author_is_counted_as_a_guess() {
+    let lines = ["Ben: Hello", "Ben: \u{200e}Greetings from Ben"];
+    let content = read(lines.map(|line| format!("[14.08.24, 21:00:00] {line}\r\n")).concat()).unwrap();
+    assert_eq!(content.lines(), ["Ben: Hello", "Greetings from Ben"]);
+    assert_eq!(content.count(Remark::GuessedKind), 1);
+}
+
+#[test]
 fn only_the_name_in_the_first_line_can_be_that_of_the_group() {
     let lines = ["You added Cleo", "Cleo: \u{200e}Hello", "Ann: Hi", "Ben: Welcome"];
     let content = read(lines.map(|line| format!("[14.08.24, 21:00:00] {line}\r\n")).concat()).unwrap();

@@ -91,6 +91,24 @@ fn the_code_of_slack_is_not_rewritten() {
 }
 
 #[test]
+fn a_link_does_not_take_in_the_text_that_touches_it() {
+    let address = "https://a.example/p";
+    for (after, end) in
+        [("を見て", "\u{2060}"), (",then", "\u{2060}"), (", then", ""), (" then", ""), ("", "")]
+    {
+        let html = format!("<a href=\"{address}\">{address}</a>{after}");
+        let content = json!({"body": "plain", "format": "org.matrix.custom.html", "formatted_body": html});
+        for read in [
+            telegram([json!({"text": [{"type": "link", "text": address}, after]})]),
+            slack([json!({"text": format!("<{address}>{after}")})], &[]),
+            element([json!({"content": content})]),
+        ] {
+            assert_eq!(read.texts(), [format!("{address}{end}{after}")]);
+        }
+    }
+}
+
+#[test]
 fn the_emoji_of_slack() {
     let names = ":thinking_face: :face_palm: :flag-de: :female-doctor: :man-running: :large_green_circle: :email: :satellite:";
     assert_eq!(with_emoji(names), "🤔 🤦 🇩🇪 👩‍⚕️ 🏃‍♂️ 🟢 ✉️ 🛰️");

@@ -385,7 +385,7 @@ pub enum Line {
         /// Number of messages of earlier imports whose text, author or time has changed.
         #[serde(default)]
         corrected: u64,
-        /// Number of invalid lines that were skipped.
+        /// Number of invalid lines that were skipped, or of the problems that the preview of an export counts.
         skipped: u64,
         /// Number of files that were skipped because they are damaged in the export.
         #[serde(default)]

@@ -3,6 +3,7 @@
 use html5gum::{StartTag, Token, Tokenizer};
 
 use crate::formats::reader::link_target;
+use crate::markup::link_end;
 use crate::styled::{Quote, Style, StyledText};
 
 /// Maximum number of elements within each other, as in the Matrix specification. Deeper ones keep only their text.
@@ -62,6 +63,8 @@ struct HtmlReader {
     gap: &'static str,
     /// Whether the current line has a word. The marker of a list item does not count.
     is_line_open: bool,
+    /// Whether the last words were a link that shows its own address.
+    follows_address: bool,
     has_lost_style: bool,
 }
 
@@ -130,10 +133,9 @@ impl HtmlReader {
         {
             match role {
                 Role::Link(address, start) if !self.is_within("pre") && !self.is_within("mx-reply") => {
-                    self.text.push(
-                        &link_target(self.words[start..].trim(), &address),
-                        Style { code: false, ..style },
-                    );
+                    let target = link_target(self.words[start..].trim(), &address);
+                    self.text.push(&target, Style { code: false, ..style });
+                    self.follows_address = target.is_empty() && !self.words.ends_with(char::is_whitespace);
                 }
                 Role::Quote(before) => {
                     let quoted = std::mem::replace(&mut self.text, before);
@@ -209,6 +211,11 @@ impl HtmlReader {
             return;
         }
         let style = self.style();
+        let touches_address =
+            std::mem::take(&mut self.follows_address) && self.is_line_open && self.gap.is_empty();
+        if let Some(end) = link_end(text).filter(|_| touches_address && !style.code) {
+            self.text.push(&end.to_string(), style);
+        }
         // Line breaks in the source are only layout, but Element shows the spaces that were typed.
         for (number, line) in text.split('\n').enumerate() {
             if number > 0 && self.is_line_open && self.gap.is_empty() {

@@ -5,6 +5,7 @@ use std::collections::HashMap;
 use serde_json::Value;
 
 use crate::formats::reader::{link, texts_within};
+use crate::markup::link_end;
 use crate::slack_text::{replace_emoji, unescaped};
 use crate::styled::{Quote, Style, StyledText};
 use crate::text::json::{Field as _, joined};
@@ -121,7 +122,7 @@ impl TextReader<'_> {
 
     /// Returns code as it was typed. Slack turns addresses and names into links even there.
     fn verbatim(&self, code: &str) -> String {
-        replace_tags(code, str::to_owned, |target, label| match target.split_at_checked(1) {
+        replace_tags(code, str::to_owned, |target, label, _| match target.split_at_checked(1) {
             Some((sign @ ("@" | "#"), id)) if let Some(name) = self.names.get(id) => format!("{sign}{name}"),
             _ => if label.is_empty() { target } else { label }.to_owned(),
         })
@@ -135,7 +136,7 @@ impl TextReader<'_> {
             *unknown_emoji += unknown;
             text
         };
-        replace_tags(source, between, |target, label| {
+        replace_tags(source, between, |target, label, after| {
             let name = |id: &str| {
                 names.get(id).map_or(if label.is_empty() { id } else { label }, String::as_str).to_owned()
             };
@@ -144,25 +145,31 @@ impl TextReader<'_> {
                 Some(("#", id)) => format!("#{}", name(id)),
                 Some(("!", everybody)) if label.is_empty() => format!("@{everybody}"),
                 Some(("!", _)) => label.to_owned(),
-                _ if label.is_empty() => target.trim_start_matches("mailto:").to_owned(),
-                _ => link(label, target),
+                _ => {
+                    let mut text = match label {
+                        "" => target.trim_start_matches("mailto:").to_owned(),
+                        _ => link(label, target),
+                    };
+                    text.extend(link_end(after));
+                    text
+                }
             }
         })
     }
 }
 
-/// Converts each `<target|label>`, and the text between them.
+/// Converts each `<target|label>`, and the text between them. `tag` also gets what follows the tag.
 fn replace_tags(
     mut rest: &str,
     mut between: impl FnMut(&str) -> String,
-    tag: impl Fn(&str, &str) -> String,
+    tag: impl Fn(&str, &str, &str) -> String,
 ) -> String {
     let mut text = String::new();
     while let Some((before, after)) = rest.split_once('<')
         && let Some((inner, after)) = after.split_once('>')
     {
         let (target, label) = inner.split_once('|').unwrap_or((inner, ""));
-        text.extend([between(before), tag(target, label)]);
+        text.extend([between(before), tag(target, label, after)]);
         rest = after;
     }
     unescaped(&(text + &between(rest)))

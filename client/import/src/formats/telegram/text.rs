@@ -3,6 +3,7 @@
 use serde_json::Value;
 
 use crate::formats::reader::link_target;
+use crate::markup::link_end;
 use crate::styled::{Quote, Style, StyledText};
 use crate::text::json::Field as _;
 
@@ -28,7 +29,17 @@ fn add(text: &mut StyledText, value: &Value, mut style: Style) -> bool {
         if !value.is_array() {
             text.push(&plain(value), style);
         }
-        return value.items().fold(false, |has_lost, part| add(text, part, style) | has_lost);
+        let (mut parts, mut has_lost_style) = (value.items().peekable(), false);
+        while let Some(part) = parts.next() {
+            has_lost_style |= add(text, part, style);
+            if matches!(part["type"].text(), Some("link" | "email"))
+                && !style.code
+                && let Some(end) = parts.peek().and_then(|next| link_end(&plain(next)))
+            {
+                text.push(&end.to_string(), style);
+            }
+        }
+        return has_lost_style;
     }
     let (kind, inner) = (value["type"].text().unwrap_or_default(), &value["text"]);
     match kind {

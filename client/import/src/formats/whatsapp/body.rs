@@ -86,7 +86,12 @@ impl Body<'_> {
         let is_notice = self.is_first
             && (text.split(' ').count() >= NOTICE_WORDS
                 || !self.authors.has_written(sender) && !says_call(&text));
-        if is_notice || self.authors.is_group(sender) || names(&person(&text).name, name) {
+        if is_notice || self.authors.is_group(sender) {
+            return message.into_event([Event::stated(text)]);
+        }
+        if names(&person(&text).name, name) {
+            // "Ben left" has the same form as a pasted "Greetings from Ben".
+            message.note(Remark::GuessedKind, self.authors.has_written(sender).into());
             return message.into_event([Event::stated(text)]);
         }
         let event = Event::stated(format!("{name}: {text}"));
