@@ -241,7 +241,7 @@ async fn a_room_with_a_forged_device_is_not_joined() {
     for in_own_name in [false, true] {
         let world = World::new();
         let (alice, bob) = (world.person("alice").await, world.person("bob").await);
-        alice.knows(&bob).await;
+        direct_room::begin(alice.context(), &bob.as_known()).await.expect("begun");
         let peer = bob.context().owner.account.id();
         let id = direct_room::found(alice.context(), &peer, &world.manifest, Suite::PostQuantum)
             .await

@@ -8,6 +8,8 @@ use posthouse_spec::{Epoch, MailboxSeq, Millis, RoomId};
 use super::world::{Founded, Person, World};
 use crate::model::event::Event;
 use crate::model::message::MessageState;
+use crate::rooms::commits::direct_room::{self, DirectRoomOutcome};
+use crate::rooms::commits::key_packages::DEFAULT_SUITE;
 use crate::rooms::commits::own_commit;
 use crate::sync::testing;
 use crate::vault::Tx;
@@ -288,6 +290,28 @@ async fn messages_keep_their_order_in_two_rooms_created_at_once() {
     bob.finds_out(&hers).await;
     bob.client.accept(alice.alias()).await.expect("joined");
     assert_eq!(bob.texts_from(&alice).await, some(&["one", "two"]));
+}
+
+#[tokio::test]
+async fn an_invitation_that_overtakes_the_creation_of_a_room_fails_no_message() {
+    let world = World::new();
+    let (alice, bob) = (world.person("alice").await, world.person("bob").await);
+    let (context, known) = (alice.context(), bob.as_known());
+    let peer = known.account.id();
+    assert!(direct_room::begin(context, &known).await.expect("begun"));
+    let hers = direct_room::found(context, &peer, &world.manifest, DEFAULT_SUITE).await.expect("a room");
+
+    let his = world.found(&bob, &alice).await;
+    alice.gets(&[his.welcome]).await;
+    alice.finds_out(&his.room).await;
+    alice.client.accept(bob.alias()).await.expect("joined");
+
+    assert!(direct_room::invite(context, &hers, &[]).await.is_err(), "her room is gone");
+    assert!(direct_room::found(context, &peer, &world.manifest, DEFAULT_SUITE).await.is_err());
+    assert!(matches!(direct_room::complete(context, &known).await, Ok(DirectRoomOutcome::Ready(_))));
+    let sent = letters(&world, &alice, &bob, &["hello"]).await;
+    bob.gets(&sent).await;
+    assert_eq!(bob.texts_from(&alice).await, some(&["hello"]));
 }
 
 #[tokio::test]

@@ -385,15 +385,16 @@ impl Person {
 
     /// Stores another person's account, as after a look-up.
     pub(crate) async fn knows(&self, other: &Self) {
-        let owner = &other.context().owner;
-        let known = KnownAccount {
-            alias: owner.alias.clone(),
-            account: (*owner.account.now()).clone(),
-            bound: Millis(1),
-        };
+        let known = other.as_known();
         let mut tx = self.context().vault.begin().await.expect("a transaction");
         crate::identity::verification::update_contact(tx.db().expect("db"), &known).expect("learnt");
         tx.commit().await.expect("durable");
+    }
+
+    /// Returns what a look-up of this person finds.
+    pub(crate) fn as_known(&self) -> KnownAccount {
+        let owner = &self.context().owner;
+        KnownAccount { alias: owner.alias.clone(), account: (*owner.account.now()).clone(), bound: Millis(1) }
     }
 
     /// Simulates a restart of the program.

@@ -11,6 +11,7 @@ use posthouse_spec::client::Refusal;
 use posthouse_spec::manifest::Manifest;
 use posthouse_spec::room::{RelayRef, RoomContext, RoomKind, Suite};
 use posthouse_spec::{AccountId, Alias, DeviceId, ManifestSeq, RoomId};
+use rusqlite::Connection;
 
 use super::key_packages::{CheckedKeyPackage, ClaimTarget, DEFAULT_SUITE, check_key_packages, leaf_identity};
 use super::own_commit::{CommitOutcome, failed, lacks_ticket};
@@ -74,8 +75,28 @@ async fn provide_with(context: &Context, known: KnownAccount) -> Result<DirectRo
     if !begin(context, &known).await? {
         return Ok(DirectRoomOutcome::Ready(Vec::new()));
     }
+    complete(context, &known).await
+}
+
+/// Takes the steps after [`begin`]. An invitation to a chat with the same person may arrive between any two of them. It then takes the
+/// place of the new room, so that the next step fails although nothing is wrong.
+pub(crate) async fn complete(
+    context: &Context,
+    known: &KnownAccount,
+) -> Result<DirectRoomOutcome, ClientError> {
+    let (peer, outcome) = (known.account.id(), Box::pin(take_steps(context, known)).await);
+    if outcome.is_ok() || direct_rooms::find(context.vault.read().await?.db()?, &peer)?.is_some() {
+        return outcome;
+    }
+    key_packages::forget(context, None, &peer).await?;
+    context.signals.want_work();
+    Ok(DirectRoomOutcome::Ready(Vec::new()))
+}
+
+async fn take_steps(context: &Context, known: &KnownAccount) -> Result<DirectRoomOutcome, ClientError> {
+    let (alias, peer) = (&known.alias, known.account.id());
     let founding = founding(context, &peer).await?;
-    let (suite, fit) = claim_packages(context, &known, &founding).await?;
+    let (suite, fit) = claim_packages(context, known, &founding).await?;
     if fit.is_empty() {
         key_packages::forget(context, None, &peer).await?;
         return Ok(DirectRoomOutcome::Waiting(format!(
@@ -152,8 +173,11 @@ pub(crate) async fn begin(context: &Context, known: &KnownAccount) -> Result<boo
 }
 
 async fn founding(context: &Context, peer: &AccountId) -> Result<PendingDirectRoom, ClientError> {
-    let founding = direct_rooms::find(context.vault.read().await?.db()?, peer)?;
-    Ok(founding
+    stored_founding(context.vault.read().await?.db()?, peer)
+}
+
+fn stored_founding(db: &Connection, peer: &AccountId) -> Result<PendingDirectRoom, ClientError> {
+    Ok(direct_rooms::find(db, peer)?
         .ok_or_else(|| VaultError::Content("the record of a new direct room is missing".to_owned()))?)
 }
 
@@ -196,6 +220,8 @@ pub(crate) async fn found(
     let now = clock::now();
     let room_context = RoomContext::direct(RelayRef { domain: hub.domain.clone(), lineage: lineage(hub) });
     let mut tx = context.vault.begin().await?;
+    // Without its record, nothing would ever finish or delete the room.
+    stored_founding(tx.db()?, peer)?;
     let (room, group_info) = Room::found(
         tx.keys(),
         &leaf_identity(&context.owner),
