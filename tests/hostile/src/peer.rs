@@ -221,17 +221,20 @@ impl Connection {
         let admitted = async {
             loop {
                 let mut connection = Self::dial(identity, address).await?;
-                // Only an admitted connection gets an answer, and asking for an unknown protocol breaks no rule.
-                let unknown = StreamProtocol::new("/posthouse/unknown");
-                let probe = connection.control.open_stream(connection.relay, unknown);
-                if let Ok(Err(OpenStreamError::UnsupportedProtocol(_))) = timeout(PROBE_TIMEOUT, probe).await
-                {
+                if connection.is_admitted().await {
                     return Ok(connection);
                 }
                 sleep(REDIAL_PAUSE).await;
             }
         };
         within("dial the relay", admitted).await
+    }
+
+    /// Checks whether the relay has admitted the connection, without sending a hello.
+    pub async fn is_admitted(&mut self) -> bool {
+        // Only an admitted connection gets an answer, and asking for an unknown protocol breaks no rule.
+        let probe = self.control.open_stream(self.relay, StreamProtocol::new("/posthouse/unknown"));
+        matches!(timeout(PROBE_TIMEOUT, probe).await, Ok(Err(OpenStreamError::UnsupportedProtocol(_))))
     }
 
     /// Opens a stream for a protocol.

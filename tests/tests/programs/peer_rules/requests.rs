@@ -5,7 +5,7 @@ use futures::AsyncWriteExt as _;
 use libp2p::Stream;
 use posthouse_hostile::peer::{Connection, now, read_frame, varint, write_frame};
 use posthouse_spec::cbor::{List, Octets};
-use posthouse_spec::peer::hello::{HelloResponse, PeerRule};
+use posthouse_spec::peer::hello::PeerRule;
 use posthouse_spec::peer::mailbag::{self, Mailbag, MailbagRef, MailbagRequest, MailbagResponse};
 use posthouse_spec::peer::{KeysResponse, RoomResponse, keys, room};
 use posthouse_spec::{Cbor as _, EnvelopeId};
@@ -73,18 +73,13 @@ async fn a_malformed_request_is_refused_by_each_protocol() -> Result<()> {
 #[tokio::test]
 async fn one_peer_has_no_more_connections_than_it_may() -> Result<()> {
     let fixture = Fixture::start().await?;
-    let hello = fixture.evil.hello();
-    let call = async || {
-        let mut connection = fixture.connect().await?;
-        match connection.hello(&hello).await? {
-            HelloResponse::Hello(_) => anyhow::Ok(connection),
-            HelloResponse::Refused(refusal) => bail!("{refusal:?}"),
-        }
-    };
-    let calls = futures::future::join_all((0..ATTEMPTS).map(|_| call())).await;
-    let taken = calls.iter().filter(|call| call.is_ok()).count();
-    ensure!((1..=CONNECTIONS).contains(&taken), "{taken} of {ATTEMPTS} connections were accepted");
-    drop(calls);
+    // None of them sends a hello, because the relay would then close all others.
+    let first = Connection::dial_until_admitted(&fixture.evil, &fixture.relay().peer_address()).await?;
+    let mut others = futures::future::try_join_all((1..ATTEMPTS).map(|_| fixture.connect())).await?;
+    let answers = futures::future::join_all(others.iter_mut().map(Connection::is_admitted)).await;
+    let taken = 1 + answers.into_iter().filter(|is_admitted| *is_admitted).count();
+    ensure!(taken <= CONNECTIONS, "{taken} of {ATTEMPTS} connections were accepted");
+    drop(first);
     Ok(())
 }
 
