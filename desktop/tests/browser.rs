@@ -151,11 +151,13 @@ async fn a_long_history_stays_in_its_place() -> Result<()> {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+#[ignore = "slow: `.ci/run --long browser` runs it"]
 async fn the_window_catches_up_after_a_holiday() -> Result<()> {
     run_with("holiday.mjs", &["a.localhost"]).await
 }
 
 #[tokio::test(flavor = "multi_thread")]
+#[ignore = "slow: `.ci/run --long browser` runs it"]
 async fn what_needs_the_user_reaches_them() -> Result<()> {
     run_with("news.mjs", &["a.localhost"]).await
 }
@@ -166,6 +168,7 @@ async fn the_small_features_of_everyday_use_work() -> Result<()> {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+#[ignore = "slow: `.ci/run --long browser` runs it"]
 async fn a_newcomer_finds_colleagues_and_their_groups() -> Result<()> {
     run_with("colleagues.mjs", &["a.localhost"]).await
 }
@@ -176,11 +179,13 @@ async fn an_invitation_leads_to_the_first_message_in_five_steps() -> Result<()> 
 }
 
 #[tokio::test(flavor = "multi_thread")]
+#[ignore = "slow: `.ci/run --long browser` runs it"]
 async fn every_screen_finds_the_same_people_and_all_messages() -> Result<()> {
     run_with("people.mjs", &["a.localhost"]).await
 }
 
 #[tokio::test(flavor = "multi_thread")]
+#[ignore = "slow: `.ci/run --long browser` runs it"]
 async fn an_account_is_locked_signed_out_and_deleted() -> Result<()> {
     run("sign-out.mjs").await
 }
@@ -191,61 +196,73 @@ async fn two_people_of_one_name_are_told_apart() -> Result<()> {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+#[ignore = "slow: `.ci/run --long browser` runs it"]
 async fn a_recovery_says_how_many_files_the_backup_lacks() -> Result<()> {
     run_with("recovery.mjs", &["a.localhost"]).await
 }
 
 #[tokio::test(flavor = "multi_thread")]
+#[ignore = "slow: `.ci/run --long browser` runs it"]
 async fn accounts_and_groups_move_to_another_relay() -> Result<()> {
     run("moving.mjs").await
 }
 
 #[tokio::test(flavor = "multi_thread")]
+#[ignore = "slow: `.ci/run --long browser` runs it"]
 async fn a_newcomer_reads_the_history_and_its_files() -> Result<()> {
     run("newcomers.mjs").await
 }
 
 #[tokio::test(flavor = "multi_thread")]
+#[ignore = "slow: `.ci/run --long browser` runs it"]
 async fn a_full_group_is_searched_and_enlarged() -> Result<()> {
     run("full-group.mjs").await
 }
 
 #[tokio::test(flavor = "multi_thread")]
+#[ignore = "slow: `.ci/run --long browser` runs it"]
 async fn accounts_are_set_up_and_share_a_window() -> Result<()> {
     run("accounts.mjs").await
 }
 
 #[tokio::test(flavor = "multi_thread")]
+#[ignore = "slow: `.ci/run --long browser` runs it"]
 async fn an_export_is_dropped_and_found_on_a_second_device() -> Result<()> {
     run_with("import.mjs", &["a.localhost"]).await
 }
 
 #[tokio::test(flavor = "multi_thread")]
+#[ignore = "slow: `.ci/run --long browser` runs it"]
 async fn chats_are_listed_and_managed() -> Result<()> {
     run("chats.mjs").await
 }
 
 #[tokio::test(flavor = "multi_thread")]
+#[ignore = "slow: `.ci/run --long browser` runs it"]
 async fn a_draft_keeps_all_that_the_composer_has() -> Result<()> {
     run("composer.mjs").await
 }
 
 #[tokio::test(flavor = "multi_thread")]
+#[ignore = "slow: `.ci/run --long browser` runs it"]
 async fn albums_and_sound_are_shown_and_played() -> Result<()> {
     run("media.mjs").await
 }
 
 #[tokio::test(flavor = "multi_thread")]
+#[ignore = "slow: `.ci/run --long browser` runs it"]
 async fn link_previews_are_made_by_the_sender_alone() -> Result<()> {
     run("previews.mjs").await
 }
 
 #[tokio::test(flavor = "multi_thread")]
+#[ignore = "slow: `.ci/run --long browser` runs it"]
 async fn links_to_groups_and_people_open_in_the_app() -> Result<()> {
     run("links.mjs").await
 }
 
 #[tokio::test(flavor = "multi_thread")]
+#[ignore = "slow: `.ci/run --long browser` runs it"]
 async fn a_timeline_shows_formatting_and_threads() -> Result<()> {
     run("timeline.mjs").await
 }
@@ -256,6 +273,7 @@ async fn a_call_carries_voice_cameras_and_a_screen() -> Result<()> {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+#[ignore = "slow: `.ci/run --long browser` runs it"]
 async fn a_thumb_reaches_everything_on_a_phone() -> Result<()> {
     run_with("touch.mjs", &["a.localhost"]).await
 }
@@ -276,6 +294,7 @@ async fn each_screen_fits_in_chromium() -> Result<()> {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+#[ignore = "slow: `.ci/run --long browser` runs it"]
 async fn each_screen_fits_in_webkit() -> Result<()> {
     let how = "apt-get install gir1.2-webkit2-4.1 python3-gi xvfb";
     if tools::require("Xvfb", how)?.is_none() {

@@ -41,6 +41,7 @@ const READS_A_GAUGE: &str = "each_metric_of_another_relay_appears_once";
 
 /// Requests and sockets then take the way through a node, too.
 #[tokio::test]
+#[ignore = "slow: `.ci/run --long cluster` runs it"]
 async fn a_store_in_postgresql_passes_the_tests() -> anyhow::Result<()> {
     let use_the_sqlite_file =
         ["a_stopped_relay_answers", "an_unauthorised_signer", "another_chain_of_manifests", "a_locked_store"];

@@ -82,6 +82,7 @@ async fn people_write_on_while_every_key_of_the_hub_is_replaced() -> Result<()> 
 }
 
 #[tokio::test]
+#[ignore = "slow: `.ci/run --long slow` runs it"]
 async fn rooms_are_founded_and_changed_after_every_key_was_replaced() -> Result<()> {
     let network = Network::with_two_relays().await?;
     let alice = CliUser::register(&network, "alice@a.localhost").await?;

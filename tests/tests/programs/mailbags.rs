@@ -139,6 +139,7 @@ async fn a_sends_and_dies_for_good_and_b_has_it_at_its_return() -> Result<()> {
 }
 
 #[tokio::test]
+#[ignore = "slow: `.ci/run --long slow` runs it"]
 async fn a_message_that_comes_by_lane_and_by_mailbag_is_there_once() -> Result<()> {
     let scenario = Scenario::start(&[HOLDER], &[HOLDER], &[]).await?;
     scenario.relay(RECEIVER).terminate().await?;
@@ -282,6 +283,7 @@ async fn alter_bags(holder: &RelayProcess) -> Result<()> {
 }
 
 #[tokio::test]
+#[ignore = "slow: `.ci/run --long slow` runs it"]
 async fn a_gap_keeps_nobody_else_waiting() -> Result<()> {
     let mut scenario = Scenario::start(&[HOLDER], &[HOLDER], &[]).await?;
     let relay = scenario.network.add(THIRD).await?;

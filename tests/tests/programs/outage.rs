@@ -9,6 +9,7 @@ use posthouse_tests::{CliUser, Network};
 const MESSAGES: usize = 1000;
 
 #[tokio::test]
+#[ignore = "slow: `.ci/run --long slow` runs it"]
 async fn a_thousand_messages_arrive_once_and_in_order_after_an_outage() -> Result<()> {
     let network = Network::with_two_relays().await?;
     let alice = CliUser::register(&network, "alice@a.localhost").await?;

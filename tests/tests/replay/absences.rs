@@ -167,6 +167,7 @@ fn somebody_who_is_removed_and_added_again_while_away_is_a_member() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_device_whose_key_packages_have_expired_comes_into_newer_groups() {
     story(async |world| {
         world.add_people("alice@a bob@b").await;
@@ -311,6 +312,7 @@ fn somebody_whose_commits_have_expired_can_leave() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn somebody_whose_commits_have_expired_can_leave_a_successor() {
     story(async |world| leave_after_commits_have_expired(world, true).await);
 }
@@ -357,6 +359,7 @@ fn a_leave_before_a_missed_move_holds_if_the_founder_invites_again() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_leave_before_a_missed_move_holds_if_another_member_invites_again() {
     story(async |world| member_carries_out_the_leave(world, 1, "bob").await);
 }
@@ -475,6 +478,7 @@ fn an_addition_is_repeated_if_a_member_who_has_missed_it_carries_out_the_earlier
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn they_can_also_leave_a_successor_in_which_they_have_made_no_commit() {
     story(async |world| {
         world.add_people("olga@a adam@a bob@b").await;
@@ -497,6 +501,7 @@ fn they_can_also_leave_a_successor_in_which_they_have_made_no_commit() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_device_that_has_missed_a_move_takes_over_what_another_has_read() {
     story(async |world| {
         world.add_people("olga@a mal@b bob@c").await;

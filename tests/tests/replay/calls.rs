@@ -165,6 +165,7 @@ fn all_devices_ring_until_one_answers_or_declines() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn only_a_live_call_of_a_welcome_caller_rings() {
     story(async |world| {
         let (alice, bob) = two_people(world).await;
@@ -216,6 +217,7 @@ fn only_a_live_call_of_a_welcome_caller_rings() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn imported_calls_read_as_before_and_neither_ring_nor_count_as_new() {
     story(async |world| {
         world.add_people("alice@a bob@b").await;
@@ -298,6 +300,7 @@ async fn peek(world: &mut World) -> Option<(Option<CallState>, CallOutcome)> {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_call_wakes_a_closed_phone_once_and_again_only_if_the_phone_does_not_look() {
     story(async |world| {
         let (_, bob) = two_people(world).await;
@@ -318,6 +321,7 @@ fn a_call_wakes_a_closed_phone_once_and_again_only_if_the_phone_does_not_look() 
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_peek_finds_a_call_ringing_only_while_a_running_device_would_ring() {
     story(async |world| {
         let (alice, bob) = two_people(world).await;
@@ -393,6 +397,7 @@ fn a_call_that_is_answered_while_a_peek_waits_for_a_beacon_is_not_missed() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_peek_that_needs_several_attempts_waits_for_beacons_only_once() {
     story(async |world| {
         let (_, bob) = two_people(world).await;
@@ -413,6 +418,7 @@ fn a_peek_that_needs_several_attempts_waits_for_beacons_only_once() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_peek_finds_a_delayed_call_missed_even_if_its_caller_is_calling_again() {
     story(async |world| {
         let (alice, bob) = two_people(world).await;
@@ -434,6 +440,7 @@ fn a_peek_finds_a_delayed_call_missed_even_if_its_caller_is_calling_again() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_removed_member_and_a_revoked_device_are_cut_off() {
     story(async |world| {
         world.add_people("olga@a bob@b cara@c").await;
@@ -487,6 +494,7 @@ fn a_removed_member_and_a_revoked_device_are_cut_off() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_call_recovers_from_a_killed_relay() {
     story(async |world| {
         let (alice, bob) = two_people(world).await;
@@ -515,6 +523,7 @@ fn a_call_recovers_from_a_killed_relay() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_call_notices_a_silent_relay_and_its_return_within_seconds() {
     story(async |world| {
         world.add_people("alice@a bob@a").await;
@@ -538,6 +547,7 @@ fn a_call_notices_a_silent_relay_and_its_return_within_seconds() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_call_whose_links_never_connect_ends() {
     story(async |world| {
         let (alice, bob) = two_people(world).await;
@@ -554,6 +564,7 @@ fn a_call_whose_links_never_connect_ends() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_call_keeps_its_line_if_a_restarted_app_calls_into_it() {
     story(async |world| {
         let (alice, bob) = two_people(world).await;
@@ -595,6 +606,7 @@ fn a_first_call_that_ends_before_it_could_be_sent_never_arrives() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_removed_member_whom_a_move_has_brought_back_gets_no_link() {
     story(async |world| {
         let chat = Conversation::Room(follow_a_removed_founder(world).await);
@@ -609,6 +621,7 @@ fn a_removed_member_whom_a_move_has_brought_back_gets_no_link() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn crossed_calls_become_one() {
     story(async |world| {
         let (alice, bob) = two_people(world).await;
@@ -670,6 +683,7 @@ async fn act_at_random(world: &mut World) {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn any_order_of_actions_leaves_one_call_and_equal_histories() {
     if !is_inside(act_at_random) {
         let test = test_name();

@@ -81,6 +81,7 @@ fn an_enlarged_group_goes_on_as_it_was_and_everybody_is_told() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_former_owner_cannot_end_the_post_quantum_encryption() {
     story(async |world| {
         world.add_people("olga@a adam@b bob@a").await;

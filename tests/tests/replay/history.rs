@@ -54,6 +54,7 @@ fn another_device_sends_the_rest() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn the_first_sender_continues_when_it_is_back() {
     story(async |world| {
         interrupt(world).await;
@@ -76,6 +77,7 @@ fn another_device_sends_the_rest_after_the_first_is_revoked() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_device_that_has_no_source_left_passes_on_what_it_has() {
     story(async |world| {
         interrupt(world).await;

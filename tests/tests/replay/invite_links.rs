@@ -177,6 +177,7 @@ fn a_request_that_has_waited_does_not_undo_a_later_removal() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_link_outlasts_a_move_of_its_account_until_it_is_revoked() {
     story(async |world| {
         let (group, link) = link(world, false, None).await;
@@ -207,6 +208,7 @@ fn a_link_for_one_person_admits_one_although_two_devices_answer() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_device_that_has_missed_a_promotion_leaves_the_group_listed() {
     story(async |world| {
         world.add_relay("a", true).await;
@@ -256,6 +258,7 @@ fn a_link_with_the_new_address_works_after_the_former_one_has_failed() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_device_that_is_newer_than_a_removal_asks_before_it_lets_the_person_back_in() {
     story(async |world| {
         let (group, link) = link(world, false, None).await;
@@ -295,6 +298,7 @@ fn the_link_of_a_newcomer_leads_back_into_a_group_that_has_moved_since_the_leave
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_leave_that_answers_a_move_does_not_open_a_link_to_a_removed_person() {
     story(async |world| {
         let (group, link) = link(world, false, None).await;

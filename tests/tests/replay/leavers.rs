@@ -19,6 +19,7 @@ async fn team_group(world: &mut World, team: &str) -> RoomId {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_suspended_person_who_moves_gets_nothing_that_was_written_since() {
     story(async |world| {
         world.add_relay("a", true).await;
@@ -58,6 +59,7 @@ fn the_work_address_of_a_suspended_person_does_not_lead_to_their_new_one() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_short_suspension_changes_no_role() {
     story(async |world| {
         world.add_relay("a", true).await;
@@ -137,6 +139,7 @@ fn a_group_arrives_although_its_inviter_was_deleted() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_member_who_never_saw_a_suspended_person_does_not_readmit_them() {
     story(async |world| {
         world.add_relay("a", true).await;
@@ -238,6 +241,7 @@ fn no_receipt_covers_a_message_that_was_withheld_from_a_leaver() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_message_that_a_readmitted_leaver_lacks_neither_fails_nor_counts_as_theirs() {
     story(async |world| {
         world.add_relay("a", true).await;
@@ -296,11 +300,13 @@ async fn lose_the_only_admin(world: &mut World, old: OldDevices) {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_group_follows_its_team_after_its_only_admin_has_lost_all_devices() {
     story(async |world| lose_the_only_admin(world, OldDevices::Revoke).await);
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_group_follows_its_team_although_the_lost_device_is_not_revoked() {
     story(async |world| lose_the_only_admin(world, OldDevices::Keep).await);
 }
@@ -381,6 +387,7 @@ fn choosing_the_teams_again_does_not_undo_a_removal_by_hand() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_suspended_owner_does_not_take_back_a_group_that_a_partner_has_moved() {
     story(async |world| {
         world.add_relay("a", true).await;
@@ -402,6 +409,7 @@ fn a_suspended_owner_does_not_take_back_a_group_that_a_partner_has_moved() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn an_owner_who_was_readmitted_after_a_suspension_moves_freely_once_the_group_has_left() {
     story(async |world| {
         world.add_relay("a", true).await;
@@ -424,6 +432,7 @@ fn an_owner_who_was_readmitted_after_a_suspension_moves_freely_once_the_group_ha
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_newcomer_to_a_group_that_a_partner_has_moved_does_not_readmit_a_suspended_owner() {
     story(async |world| {
         world.add_relay("a", true).await;
@@ -446,6 +455,7 @@ fn a_newcomer_to_a_group_that_a_partner_has_moved_does_not_readmit_a_suspended_o
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_plain_member_who_acts_as_an_owner_adds_nobody_for_a_team() {
     story(async |world| {
         world.add_relay("a", true).await;
@@ -715,6 +725,7 @@ async fn stays_at_the_organisation(world: &World, group: &RoomId, roles: &str) {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_suspended_owner_who_has_moved_during_an_outage_comes_back_by_readmission() {
     story(async |world| {
         let group = suspend_owner(world, false).await;

@@ -60,6 +60,7 @@ fn a_later_device_of_an_admin_answers_a_link() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn two_admins_who_answer_at_once_add_the_person_once() {
     story(async |world| {
         let (group, link) = link(world, false, Some(2)).await;
@@ -166,6 +167,7 @@ fn a_ban_by_one_admin_holds_for_the_others() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn admins_answer_a_link_after_the_group_has_moved() {
     story(async |world| {
         let (group, before) = link(world, false, None).await;

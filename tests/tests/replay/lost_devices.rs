@@ -31,6 +31,7 @@ async fn count_losses(world: &World, chat: &Conversation) -> usize {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_device_from_a_backup_gets_them_although_nobody_writes_again() {
     story(async |world| {
         let group = write_to_a_lost_device(world).await;
@@ -81,6 +82,7 @@ fn it_gets_nothing_from_before_the_membership() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn they_follow_a_move_if_their_author_founds_the_new_room() {
     story(async |world| {
         let group = write_to_a_lost_device(world).await;
@@ -111,6 +113,7 @@ fn it_gets_them_from_a_room_that_the_group_has_left() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn it_gets_the_first_message_of_a_stranger() {
     story(async |world| {
         world.add_people("olga@a bob@b").await;
@@ -126,6 +129,7 @@ fn it_gets_the_first_message_of_a_stranger() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn it_gets_them_from_an_author_who_is_offline_during_the_recovery() {
     story(async |world| {
         let group = write_to_a_lost_device(world).await;
@@ -142,6 +146,7 @@ fn it_gets_them_from_an_author_who_is_offline_during_the_recovery() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn their_author_is_told_if_they_are_too_old_to_be_sent_again() {
     story(async |world| {
         let group = write_to_a_lost_device(world).await;
@@ -159,6 +164,7 @@ fn their_author_is_told_if_they_are_too_old_to_be_sent_again() {
 
 /// The relay reports nothing, because the mailbox of a revoked device is deleted before its mail expires.
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_later_receipt_does_not_cover_them_if_their_author_answers_too_late() {
     story(async |world| {
         let group = write_to_a_lost_device(world).await;
@@ -211,16 +217,19 @@ async fn lose_messages_without_receipts(world: &mut World, has_backup: bool) {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_device_from_a_backup_sees_a_loss_without_receipts() {
     story(async |world| lose_messages_without_receipts(world, true).await);
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_device_without_a_backup_sees_it_too() {
     story(async |world| lose_messages_without_receipts(world, false).await);
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn the_new_device_is_let_in_although_a_restore_has_lost_the_news_of_it() {
     story(async |world| {
         let group = write_to_a_lost_device(world).await;
@@ -238,6 +247,7 @@ fn the_new_device_is_let_in_although_a_restore_has_lost_the_news_of_it() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn the_new_device_is_let_in_after_a_partition_of_a_month() {
     story(async |world| {
         let group = write_to_a_lost_device(world).await;
@@ -292,6 +302,7 @@ fn its_author_also_sees_that_if_the_recipient_has_never_sent_a_receipt() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_chat_that_the_kept_device_has_cleared_does_not_stay_filled() {
     story(async |world| {
         let group = write_to_a_lost_device(world).await;
@@ -308,6 +319,7 @@ fn a_chat_that_the_kept_device_has_cleared_does_not_stay_filled() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_device_whose_backup_has_the_old_messages_sees_no_loss() {
     story(async |world| {
         let group = write_to_a_lost_device(world).await;

@@ -35,6 +35,7 @@ fn a_relay_whose_name_sorts_before_the_hub_learns_of_the_removal_again() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn nobody_writes_unheard_if_the_hub_no_longer_has_the_removal() {
     story(async |world| {
         let group = remove_unseen(world, "a", "b").await;

@@ -682,6 +682,7 @@ fn an_invitation_to_a_successor_that_loses_does_not_outweigh_the_news_of_a_remov
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn somebody_who_has_left_reads_nothing_in_a_successor_that_has_missed_it() {
     story(async |world| {
         let group = miss_a_leave(world).await;

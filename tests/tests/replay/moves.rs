@@ -126,6 +126,7 @@ fn two_successors_of_a_partition_end_in_one_without_the_removed_members() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn an_acting_owner_stays_an_admin_through_further_moves() {
     story(async |world| {
         world.add_people("olga@a adam@b cara@c").await;
@@ -309,6 +310,7 @@ fn a_device_from_a_backup_gets_what_was_written_to_the_lost_one() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn somebody_who_is_removed_and_added_again_before_they_arrive_stays() {
     story(async |world| {
         world.add_people("olga@a adam@b dave@c").await;
@@ -417,6 +419,7 @@ fn somebody_who_knows_only_the_relay_in_between_reaches_an_account_that_has_move
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn an_owner_from_a_backup_takes_along_the_members_whose_relay_is_down() {
     story(async |world| {
         world.add_people("olga@a bob@b dave@c").await;

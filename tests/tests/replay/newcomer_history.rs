@@ -242,6 +242,7 @@ fn history_survives_a_move_of_the_group() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn what_was_written_in_a_successor_that_has_lost_is_passed_on() {
     story(async |world| {
         let (group, chat) = group(world, "olga@a bob@b adam@c gail@b").await;

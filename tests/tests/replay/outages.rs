@@ -87,6 +87,7 @@ fn the_former_room_shows_although_the_new_hub_has_lost_its_ordering_key() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn short_syncs_show_the_former_room_although_the_movers_relay_is_frozen() {
     story(async |world| {
         world.add_people("olga@a adam@b bob@c cara@c").await;

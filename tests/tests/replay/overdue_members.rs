@@ -19,6 +19,7 @@ async fn leave_cara_behind(world: &mut World, role: &str) -> (RoomId, Conversati
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn an_admin_is_reached_although_the_owner_is_offline() {
     story(async |world| {
         let (group, chat) = leave_cara_behind(world, "admin").await;

@@ -484,6 +484,7 @@ fn a_leave_whose_commit_has_overtaken_it_causes_no_warning() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_connection_that_ends_early_does_not_let_a_removed_admin_delete() {
     story(async |world| {
         let group = group_with_admin(world).await;

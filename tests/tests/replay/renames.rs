@@ -36,6 +36,7 @@ async fn sees_author(world: &World, name: &str, group: &RoomId, text: &str, auth
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_renamed_person_keeps_chats_and_devices_and_both_addresses_lead_to_them() {
     story(async |world| {
         world.add_people("eva@a ben@b stranger@b").await;

@@ -26,6 +26,7 @@ fn a_group_at_one_relay_keeps_the_changes_since_the_backup() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn members_heal_a_group_although_the_relay_has_lost_the_account_of_one() {
     story(async |world| {
         world.add_people("ada@a ben@a eva@a").await;
@@ -67,6 +68,7 @@ fn a_device_stays_connected_although_two_restores_lose_its_account() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn two_branches_of_a_group_become_one_again() {
     story(async |world| {
         world.add_people("ada@a ben@a eva@a finn@a gus@a").await;
@@ -364,6 +366,7 @@ fn an_invitation_works_that_is_accepted_after_its_relay_has_lost_it() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn an_invitation_comes_again_that_was_lost_by_a_relay_which_had_left_the_room() {
     story(async |world| lose_a_return(world, false).await);
 }
@@ -386,6 +389,7 @@ fn a_direct_chat_reaches_a_device_that_has_given_up_the_room_which_another_one_u
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_new_invitation_replaces_an_offer_whose_room_the_relay_has_lost() {
     story(async |world| {
         world.add_people("olga@a bob@b dave@c").await;
@@ -449,6 +453,7 @@ fn somebody_who_is_removed_while_the_group_heals_is_told_of_it() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn the_news_of_a_lost_removal_does_not_end_a_later_membership() {
     story(async |world| {
         world.add_people("ada@a ben@a mal@a").await;
@@ -661,6 +666,7 @@ fn a_hub_gets_its_commits_back_from_a_relay_that_it_has_forgotten() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn an_author_is_told_if_the_hub_cannot_get_the_epoch_of_a_text_back() {
     story(async |world| {
         let (group, text) = (forget_finns_relay(world).await, "anybody there?");
@@ -679,6 +685,7 @@ fn an_author_is_told_if_the_hub_cannot_get_the_epoch_of_a_text_back() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_member_with_two_devices_gets_back_into_a_group_that_their_relay_has_forgotten() {
     story(async |world| {
         world.add_people("ada@a ben@b").await;

@@ -156,6 +156,7 @@ async fn is_told(world: &World, group: RoomId, name: &str) {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_mover_who_never_saw_their_removal_can_be_added_again() {
     story(async |world| {
         let group = move_after_unseen_removal(world).await;
@@ -187,6 +188,7 @@ fn such_a_mover_returns_after_leaving_their_successor() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn such_a_mover_stays_if_the_invitation_overtakes_the_card() {
     story(async |world| {
         let group = move_after_unseen_removal(world).await;

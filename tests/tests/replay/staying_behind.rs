@@ -687,6 +687,7 @@ fn a_removed_person_who_has_followed_a_plain_member_and_then_moves_the_group_is_
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_device_that_has_heard_of_a_removal_comes_back_with_an_addition_that_needs_no_commit() {
     story(async |world| {
         world.add_people("olga@a adam@b bob@b cara@a").await;

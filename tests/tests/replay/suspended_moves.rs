@@ -54,6 +54,7 @@ async fn readmit(world: &World, group: &RoomId) {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_guest_who_has_followed_a_suspended_owner_comes_back_when_her_relay_answers() {
     story(async |world| {
         let group = move_during_outage(world, false).await;

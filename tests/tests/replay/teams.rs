@@ -113,6 +113,7 @@ fn a_device_that_has_missed_a_removal_or_a_departure_does_not_undo_it() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn removals_and_departures_hold_in_a_successor() {
     story(async |world| {
         let group = sales(world, "finn@a gus@a eve@a lea@a").await;

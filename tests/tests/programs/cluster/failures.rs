@@ -109,6 +109,7 @@ async fn change_role(room: &Room, by: &CliUser, member: &CliUser, promotes: bool
 /// The other begins then. The owner dies at once, or at a random point while it continues. Each node has other addresses, so
 /// each takeover signs a manifest, too.
 #[tokio::test]
+#[ignore = "slow: `.ci/run --long cluster` runs it"]
 async fn the_owner_dies_again_and_again_and_nothing_is_signed_twice() -> Result<()> {
     under_load(async |cluster, load, moments| {
         cluster.network.start("b.localhost").await?;
@@ -186,6 +187,7 @@ async fn the_owner_dies_again_and_again_and_nothing_is_signed_twice() -> Result<
 }
 
 #[tokio::test]
+#[ignore = "slow: `.ci/run --long cluster` runs it"]
 async fn an_owner_that_stood_still_accepts_nothing_more() -> Result<()> {
     under_load(async |cluster, load, moments| {
         let owner = cluster.owner().await?;
@@ -207,6 +209,7 @@ async fn an_owner_that_stood_still_accepts_nothing_more() -> Result<()> {
 }
 
 #[tokio::test]
+#[ignore = "slow: `.ci/run --long cluster` runs it"]
 async fn both_standbys_die_and_later_the_primary() -> Result<()> {
     under_load(async |cluster, load, moments| {
         moments.next().await;
@@ -294,6 +297,7 @@ async fn cut_and_restore(cluster: &Cluster, load: &mut Load, cut: Cut) -> Result
 }
 
 #[tokio::test]
+#[ignore = "slow: `.ci/run --long cluster` runs it"]
 async fn the_network_is_cut() -> Result<()> {
     under_load(async |cluster, load, moments| {
         for cut in [Cut::FollowerFromAll, Cut::OwnerFromDatabase, Cut::OwnerFromNodes, Cut::OwnerFromAll] {

@@ -40,6 +40,7 @@ async fn conversations_pass_with_shards() -> anyhow::Result<()> {
 
 /// Between them: other relays, receipts, typing, wake-ups, a move and a suspension. `shard_failures` invites several accounts at once.
 #[tokio::test]
+#[ignore = "slow: `.ci/run --long cluster` runs it"]
 async fn a_few_conversations_pass_with_shards() -> anyhow::Result<()> {
     let names = [
         "a_message_is_sent_delivered_and_read_and_its_writer_knows",

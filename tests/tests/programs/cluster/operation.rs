@@ -131,6 +131,7 @@ async fn refuses(relay: &RelayProcess, why: &str) -> Result<()> {
 }
 
 #[tokio::test]
+#[ignore = "slow: `.ci/run --long cluster` runs it"]
 async fn mistakes_are_named_and_a_backup_restores() -> Result<()> {
     let Some(server) = PostgresServer::start().await? else { return Ok(()) };
     let (mut network, url) = (Network::new()?, server.url().replace('@', ":hunter2@"));

@@ -101,6 +101,7 @@ async fn find_mail(garden: &Room, [alice, bob, _]: &[CliUser; 3], texts: &[&str]
 
 /// Alice and Bob are at the first relay, which was on SQLite. Carol is at the second one, which was on PostgreSQL.
 #[tokio::test]
+#[ignore = "slow: `.ci/run --long cluster` runs it"]
 async fn stores_of_0_3_0_go_to_four_shards_to_three_and_to_sqlite_with_a_kill_in_each_step() -> Result<()> {
     let (Some(one), Some(two)) = tokio::try_join!(PostgresServer::start(), PostgresServer::start())? else {
         return Ok(());
@@ -187,6 +188,7 @@ impl Step {
 }
 
 #[tokio::test]
+#[ignore = "slow: `.ci/run --long cluster` runs it"]
 async fn mistakes_change_nothing_and_a_shard_from_an_older_copy_is_mended() -> Result<()> {
     let Some(server) = PostgresServer::start().await? else { return Ok(()) };
     let (mut network, url) = (Network::new()?, server.url().replace('@', ":hunter2@"));
@@ -329,6 +331,7 @@ async fn back_up_and_check(node: &RelayProcess, folder: &Path, writers: &[Writer
 }
 
 #[tokio::test]
+#[ignore = "slow: `.ci/run --long cluster` runs it"]
 async fn a_backup_of_shards_on_two_servers_under_load_has_each_accepted_message_once() -> Result<()> {
     Cluster::test_with_shards(2, 3, async |cluster| {
         // A shard that moves would end the sockets of the writers.

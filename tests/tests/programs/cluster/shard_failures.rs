@@ -43,6 +43,7 @@ struct Fault {
 }
 
 #[tokio::test]
+#[ignore = "slow: `.ci/run --long cluster` runs it"]
 async fn kills_and_freezes_lose_double_and_garble_nothing() -> Result<()> {
     let seed = variable("POSTHOUSE_SEED").unwrap_or_else(rand::random);
     println!("POSTHOUSE_SEED={seed}");

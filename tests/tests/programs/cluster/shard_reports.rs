@@ -52,6 +52,7 @@ async fn leave_card(device: &TestDevice) -> Result<()> {
 }
 
 #[tokio::test]
+#[ignore = "slow: `.ci/run --long cluster` runs it"]
 async fn figures_come_from_the_shards_whether_the_relay_runs_or_not() -> Result<()> {
     let Some(mut server) = PostgresServer::start().await? else { return Ok(()) };
     let mut network = Network::new()?;
@@ -122,6 +123,7 @@ async fn figures_come_from_the_shards_whether_the_relay_runs_or_not() -> Result<
 }
 
 #[tokio::test]
+#[ignore = "slow: `.ci/run --long cluster` runs it"]
 async fn a_shard_that_does_not_answer_is_named_and_hides_no_other() -> Result<()> {
     Cluster::test_with_shards(2, 3, async |cluster| {
         // Each part has a node and a server of its own.

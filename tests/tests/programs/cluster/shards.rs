@@ -17,6 +17,7 @@ use crate::api::device::{TestDevice, read};
 const LAG: Duration = Duration::from_secs(3);
 
 #[tokio::test]
+#[ignore = "slow: `.ci/run --long cluster` runs it"]
 async fn shards_spread_over_nodes_that_leave_and_join_while_sockets_stay_open() -> Result<()> {
     Cluster::test_with_shards(4, 1, async |cluster| {
         let mut load = Box::pin(Load::start_between(cluster, 50, [[1, 2], [3, 4], [4, 1]])).await?;
@@ -38,6 +39,7 @@ async fn shards_spread_over_nodes_that_leave_and_join_while_sockets_stay_open() 
 }
 
 #[tokio::test]
+#[ignore = "slow: `.ci/run --long cluster` runs it"]
 async fn a_late_lane_of_the_owner_refuses_no_committer_and_lets_no_revoked_device_pass() -> Result<()> {
     Cluster::test_with_shards(2, 1, async |cluster| {
         // Each part has a node of its own, and each socket is at its shard.

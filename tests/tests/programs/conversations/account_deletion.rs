@@ -116,6 +116,7 @@ async fn a_deleted_account_is_gone_for_all_others() -> Result<()> {
 }
 
 #[tokio::test]
+#[ignore = "slow: `.ci/run --long slow` runs it"]
 async fn the_last_owner_may_end_a_group_with_the_account() -> Result<()> {
     let network = Network::with_two_relays().await?;
     let (alice, words) = register_with_words(&network, "alice@a.localhost").await?;
@@ -133,6 +134,7 @@ async fn the_last_owner_may_end_a_group_with_the_account() -> Result<()> {
 }
 
 #[tokio::test]
+#[ignore = "slow: `.ci/run --long slow` runs it"]
 async fn an_operator_deletes_accounts_while_the_relay_runs_and_while_it_does_not() -> Result<()> {
     let network = Network::with_two_relays().await?;
     let alice = CliUser::register(&network, "alice@a.localhost").await?;

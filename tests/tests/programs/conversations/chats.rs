@@ -92,6 +92,7 @@ async fn until_changed(rpc: &mut RpcProcess, field: &str, key: &str) -> Result<V
 }
 
 #[tokio::test]
+#[ignore = "slow: `.ci/run --long slow` runs it"]
 async fn pins_and_drafts_are_the_same_on_every_device_and_in_a_backup() -> Result<()> {
     let People { network, phone, laptop, bob, garden, words } = People::start().await?;
     garden.say(&bob, "who has the key?").await?;
@@ -133,6 +134,7 @@ async fn pins_and_drafts_are_the_same_on_every_device_and_in_a_backup() -> Resul
 }
 
 #[tokio::test]
+#[ignore = "slow: `.ci/run --long slow` runs it"]
 async fn clearing_reaches_every_device_and_spares_what_is_on_its_way() -> Result<()> {
     let People { network, phone, laptop, bob, .. } = People::start().await?;
     let plan = random_file(&network, "plan.bin", 5000)?;
@@ -180,6 +182,7 @@ async fn clearing_reaches_every_device_and_spares_what_is_on_its_way() -> Result
 }
 
 #[tokio::test]
+#[ignore = "slow: `.ci/run --long slow` runs it"]
 async fn a_removed_chat_returns_with_its_next_message() -> Result<()> {
     let People { network: _network, phone, laptop, bob, garden, .. } = People::start().await?;
     let mut terminal = Terminal::start(&phone, &["clear", BOB, "--remove"], 120, 24)?;
@@ -209,6 +212,7 @@ async fn a_removed_chat_returns_with_its_next_message() -> Result<()> {
 }
 
 #[tokio::test]
+#[ignore = "slow: `.ci/run --long slow` runs it"]
 async fn a_first_message_is_listed_until_it_is_accepted_or_removed() -> Result<()> {
     let network = one_relay().await?;
     let (alice, bob) = (CliUser::register(&network, ALICE).await?, CliUser::register(&network, BOB).await?);
@@ -246,6 +250,7 @@ async fn a_first_message_is_listed_until_it_is_accepted_or_removed() -> Result<(
 }
 
 #[tokio::test]
+#[ignore = "slow: `.ci/run --long slow` runs it"]
 async fn a_group_shows_rights_mentions_and_applicants() -> Result<()> {
     let network = one_relay().await?;
     let (alice, bob) = (CliUser::register(&network, ALICE).await?, CliUser::register(&network, BOB).await?);
@@ -293,6 +298,7 @@ async fn a_group_shows_rights_mentions_and_applicants() -> Result<()> {
 }
 
 #[tokio::test]
+#[ignore = "slow: `.ci/run --long slow` runs it"]
 async fn a_client_hears_what_another_client_or_device_has_changed() -> Result<()> {
     let People { network: _network, phone, laptop, bob, garden, .. } = People::start().await?;
     bob.send(&phone, "unread on both").await?;

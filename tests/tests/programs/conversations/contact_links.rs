@@ -71,6 +71,7 @@ async fn a_contact_link_refuses_another_account_even_if_it_was_used_offline() ->
 }
 
 #[tokio::test]
+#[ignore = "slow: `.ci/run --long slow` runs it"]
 async fn an_audit_says_what_each_relay_sees_without_asking_one() -> Result<()> {
     let network = Network::with_two_relays().await?;
     let (alice, bob) = (CliUser::register(&network, ALICE).await?, CliUser::register(&network, BOB).await?);

@@ -26,6 +26,7 @@ fn names(message: &Value) -> Vec<&str> {
 }
 
 #[tokio::test]
+#[ignore = "slow: `.ci/run --long slow` runs it"]
 async fn only_what_was_sent_as_a_poll_is_one() -> Result<()> {
     let (network, alice, bob) = friends().await?;
     let garden = Room::create(&alice, "Garden", &[], &[&bob]).await?;
@@ -75,6 +76,7 @@ async fn only_what_was_sent_as_a_poll_is_one() -> Result<()> {
 }
 
 #[tokio::test]
+#[ignore = "slow: `.ci/run --long slow` runs it"]
 async fn a_reply_with_a_file_is_one_message_of_a_thread() -> Result<()> {
     let (network, alice, bob) = friends().await?;
     let garden = Room::create(&alice, "Garden", &[], &[&bob]).await?;
@@ -160,6 +162,7 @@ async fn a_view_once_message_stays_as_opened_on_every_device() -> Result<()> {
 }
 
 #[tokio::test]
+#[ignore = "slow: `.ci/run --long slow` runs it"]
 async fn a_person_has_one_name_even_if_they_are_nobodys_contact() -> Result<()> {
     let users = FiveUsers::start().await?;
     let FiveUsers { network, alice, bob, carol, dave, .. } = &users;

@@ -181,6 +181,7 @@ async fn an_account_without_devices_comes_back_with_the_words() -> Result<()> {
 }
 
 #[tokio::test]
+#[ignore = "slow: `.ci/run --long slow` runs it"]
 async fn devices_that_a_stolen_phone_added_go_with_it() -> Result<()> {
     let network = Network::with_two_relays().await?;
     let (phone, words) = register_with_words(&network, "alice@a.localhost").await?;
@@ -348,6 +349,7 @@ async fn a_new_device_gets_the_history_and_what_the_account_keeps_for_itself() -
 }
 
 #[tokio::test]
+#[ignore = "slow: `.ci/run --long slow` runs it"]
 async fn a_dead_hub_does_not_keep_the_transfer_of_the_history_open() -> Result<()> {
     let network = Network::with_two_relays().await?;
     let phone = CliUser::register(&network, "alice@a.localhost").await?;

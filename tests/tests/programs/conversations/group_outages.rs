@@ -36,6 +36,7 @@ async fn messages_written_while_a_relay_is_down_arrive_in_order() -> Result<()> 
 }
 
 #[tokio::test]
+#[ignore = "slow: `.ci/run --long slow` runs it"]
 async fn a_message_that_one_lane_holds_up_is_read_after_four_changes_of_the_room() -> Result<()> {
     let users = FiveUsers::start().await?;
     let FiveUsers { network, alice, anna, bob, carol, .. } = &users;
@@ -70,6 +71,7 @@ async fn a_message_that_one_lane_holds_up_is_read_after_four_changes_of_the_room
 }
 
 #[tokio::test]
+#[ignore = "slow: `.ci/run --long slow` runs it"]
 async fn a_person_who_cannot_be_added_holds_up_nobody() -> Result<()> {
     let users = FiveUsers::start().await?;
     let FiveUsers { network, alice, anna, bob, carol, dave, .. } = &users;
@@ -112,6 +114,7 @@ async fn a_person_who_cannot_be_added_holds_up_nobody() -> Result<()> {
 }
 
 #[tokio::test]
+#[ignore = "slow: `.ci/run --long slow` runs it"]
 async fn while_the_hub_is_down_chat_goes_on_and_changes_are_kept() -> Result<()> {
     let users = FiveUsers::start().await?;
     let FiveUsers { network, alice, bob, carol, dave, .. } = &users;
@@ -147,6 +150,7 @@ async fn while_the_hub_is_down_chat_goes_on_and_changes_are_kept() -> Result<()>
 }
 
 #[tokio::test]
+#[ignore = "slow: `.ci/run --long slow` runs it"]
 async fn a_member_who_is_removed_while_their_relay_is_down_finds_it_out() -> Result<()> {
     let users = FiveUsers::start().await?;
     let FiveUsers { network, alice, anna, bob, carol, .. } = &users;
@@ -171,6 +175,7 @@ async fn a_member_who_is_removed_while_their_relay_is_down_finds_it_out() -> Res
 }
 
 #[tokio::test]
+#[ignore = "slow: `.ci/run --long slow` runs it"]
 async fn a_member_who_leaves_without_a_connection_is_removed_later() -> Result<()> {
     let users = FiveUsers::start().await?;
     let FiveUsers { network, alice, bob, carol, .. } = &users;

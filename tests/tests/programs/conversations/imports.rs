@@ -350,6 +350,7 @@ async fn an_import_is_in_backups_and_exports() -> Result<()> {
 }
 
 #[tokio::test]
+#[ignore = "slow: `.ci/run --long slow` runs it"]
 async fn an_import_continues_after_a_kill_a_cancellation_and_a_full_disk() -> Result<()> {
     const COUNT: usize = 15_000;
     let network = one_relay().await?;

@@ -109,6 +109,7 @@ async fn a_team_undoes_no_decision_of_a_person() -> Result<()> {
 }
 
 #[tokio::test]
+#[ignore = "slow: `.ci/run --long slow` runs it"]
 async fn five_admins_add_a_newcomer_once() -> Result<()> {
     let office = Office::start().await?;
     let mut admins = Vec::new();
@@ -141,6 +142,7 @@ async fn five_admins_add_a_newcomer_once() -> Result<()> {
 }
 
 #[tokio::test]
+#[ignore = "slow: `.ci/run --long slow` runs it"]
 async fn a_move_keeps_nobody_in_and_a_dead_partner_removes_nobody() -> Result<()> {
     let mut office = Office::start().await?;
     office.open(B, A).await?;
@@ -312,6 +314,7 @@ async fn the_relay_knows_the_name_of_a_group_only_when_it_is_listed() -> Result<
 }
 
 #[tokio::test]
+#[ignore = "slow: `.ci/run --long slow` runs it"]
 async fn leavers_are_removed_whichever_way_they_came() -> Result<()> {
     let office = Office::start().await?;
     let (olga, anna, ben) =

@@ -94,6 +94,7 @@ async fn a_file_arrives_as_it_was_and_no_relay_can_read_it() -> Result<()> {
 }
 
 #[tokio::test]
+#[ignore = "slow: `.ci/run --long slow` runs it"]
 async fn a_download_goes_on_when_the_senders_relay_is_back() -> Result<()> {
     let (network, alice, bob) = friends().await?;
     let film = random_file(&network, "film.bin", 5_000_000)?;

@@ -68,6 +68,7 @@ fn install(user: &CliUser, folder: &Path, programs: &[&Path]) -> Result<()> {
 }
 
 #[tokio::test]
+#[ignore = "slow: `.ci/run --long slow` runs it"]
 async fn heic_and_avif_arrive_as_pictures_if_a_program_decodes_them() -> Result<()> {
     let found =
         ["ffmpeg", "heif-convert", "heif-enc", "avifenc", "exiftool"].map(|name| tools::require(name, HOW));

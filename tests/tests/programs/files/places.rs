@@ -33,6 +33,7 @@ pub(super) async fn run(folder: &Path, line: &str) -> Result<String> {
 }
 
 #[tokio::test]
+#[ignore = "slow: `.ci/run --long slow` runs it"]
 async fn a_video_loses_its_place_or_is_sent_only_as_the_original() -> Result<()> {
     if tools::require("ffmpeg", HOW)?.is_none() || tools::require("exiftool", HOW)?.is_none() {
         return Ok(());

@@ -47,6 +47,7 @@ async fn both_ways(alice: &CliUser, bob: &CliUser) -> Result<()> {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+#[ignore = "slow: `.ci/run --long slow` runs it"]
 async fn queued_messages_cross_when_a_partition_heals() -> Result<()> {
     let Some(mut internet) = Internet::open()? else { return Ok(()) };
     let a = start_relay(&mut internet, "a.example").await?;

@@ -74,6 +74,7 @@ async fn write(world: &World, record: &mut Record, author: &'static str) {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
 fn a_group_grows_amid_outages_restarts_and_a_removal() {
     story(async |world| {
         world.add_people("olga@a adam@b bob@b cara@a dave@c").await;

@@ -44,6 +44,7 @@ async fn leave_a_dead_relay(cast: &Cast) -> Result<()> {
 }
 
 #[tokio::test]
+#[ignore = "slow: `.ci/run --long slow` runs it"]
 async fn an_account_leaves_a_dead_relay_which_gains_nothing_by_returning() -> Result<()> {
     let cast = Cast::start(&[D]).await?;
     leave_a_dead_relay(&cast).await?;
@@ -87,6 +88,7 @@ async fn be_readmitted_by_a_member(cast: &Cast) -> Result<()> {
 }
 
 #[tokio::test]
+#[ignore = "slow: `.ci/run --long slow` runs it"]
 async fn any_member_readmits_the_only_owner() -> Result<()> {
     be_readmitted_by_a_member(&Cast::start(&[C, D]).await?).await
 }
@@ -199,6 +201,7 @@ async fn a_repeated_move_tells_the_former_relay() -> Result<()> {
 }
 
 #[tokio::test]
+#[ignore = "slow: `.ci/run --long slow` runs it"]
 async fn a_device_that_was_off_follows_without_the_words() -> Result<()> {
     let cast = Cast::start(&[D]).await?;
     let Cast { network, alice, bob, .. } = &cast;
@@ -228,6 +231,7 @@ async fn a_device_that_was_off_follows_without_the_words() -> Result<()> {
 }
 
 #[tokio::test]
+#[ignore = "slow: `.ci/run --long slow` runs it"]
 async fn a_running_device_follows_by_itself_there_and_back() -> Result<()> {
     let cast = Cast::start(&[D]).await?;
     let Cast { alice, bob, .. } = &cast;
@@ -316,6 +320,7 @@ async fn a_device_that_waits_for_a_dead_relay_follows_where_its_user_says() -> R
 }
 
 #[tokio::test]
+#[ignore = "slow: `.ci/run --long slow` runs it"]
 async fn of_two_moves_at_once_the_later_one_gets_both_devices() -> Result<()> {
     let cast = Cast::start(&[C, D]).await?;
     let Cast { network, alice, bob, .. } = &cast;
@@ -339,6 +344,7 @@ async fn of_two_moves_at_once_the_later_one_gets_both_devices() -> Result<()> {
 }
 
 #[tokio::test]
+#[ignore = "slow: `.ci/run --long slow` runs it"]
 async fn a_backup_and_the_words_are_enough_and_so_is_a_contacts_record() -> Result<()> {
     let cast = Cast::start(&[C, D]).await?;
     let Cast { network, alice, bob, .. } = &cast;
@@ -384,6 +390,7 @@ async fn a_backup_and_the_words_are_enough_and_so_is_a_contacts_record() -> Resu
 }
 
 #[tokio::test]
+#[ignore = "slow: `.ci/run --long slow` runs it"]
 async fn a_group_can_require_an_admin_and_a_removal_stays() -> Result<()> {
     let cast = Cast::start(&[D]).await?;
     let Cast { network, alice, bob, .. } = &cast;
@@ -430,6 +437,7 @@ async fn people_of_a_dead_relay_find_each_other_at_the_new_one() -> Result<()> {
 }
 
 #[tokio::test]
+#[ignore = "slow: `.ci/run --long slow` runs it"]
 async fn a_move_from_an_old_backup_undoes_no_later_ban() -> Result<()> {
     let cast = Cast::start(&[D]).await?;
     let Cast { network, alice, bob, .. } = &cast;
@@ -469,6 +477,7 @@ async fn a_move_from_an_old_backup_undoes_no_later_ban() -> Result<()> {
 }
 
 #[tokio::test]
+#[ignore = "slow: `.ci/run --long slow` runs it"]
 async fn one_command_carries_more_chats_than_the_rate_limit_admits_at_once() -> Result<()> {
     let cast = Cast::start(&[D]).await?;
     let Cast { network, alice, bob, .. } = &cast;
@@ -493,6 +502,7 @@ async fn one_command_carries_more_chats_than_the_rate_limit_admits_at_once() -> 
 }
 
 #[tokio::test]
+#[ignore = "slow: `.ci/run --long slow` runs it"]
 async fn a_new_home_that_dies_during_an_invitation_holds_up_no_other_change() -> Result<()> {
     let cast = Cast::start(&[C, D]).await?;
     let Cast { network, alice, bob, .. } = &cast;

@@ -5,6 +5,7 @@ use anyhow::{Result, ensure};
 use super::cast::{A, Cast, chat, group, member, notices};
 
 #[tokio::test]
+#[ignore = "slow: `.ci/run --long slow` runs it"]
 async fn a_withheld_revocation_comes_through_the_room_and_the_device_is_not_invited_again() -> Result<()> {
     let cast = Cast::start(&[]).await?;
     let Cast { network, alice, bob, .. } = &cast;
@@ -46,6 +47,7 @@ async fn a_withheld_revocation_comes_through_the_room_and_the_device_is_not_invi
 }
 
 #[tokio::test]
+#[ignore = "slow: `.ci/run --long slow` runs it"]
 async fn the_owners_branch_replaces_a_thiefs() -> Result<()> {
     let cast = Cast::start(&[]).await?;
     let Cast { alice, bob, .. } = &cast;

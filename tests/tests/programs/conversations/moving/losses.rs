@@ -64,6 +64,7 @@ async fn what_the_senders_relay_has_lost_is_shown_as_missing_until_it_comes() ->
 }
 
 #[tokio::test]
+#[ignore = "slow: `.ci/run --long slow` runs it"]
 async fn a_repair_brings_neither_a_deleted_text_nor_anything_to_a_later_member() -> Result<()> {
     let cast = Cast::start(&[]).await?;
     let Cast { alice, bob, .. } = &cast;

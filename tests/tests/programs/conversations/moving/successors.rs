@@ -7,6 +7,7 @@ use super::cast::{A, B, C, Cast, D, MOVED, await_hub, group, member, notices};
 use crate::conversations::fixture::change_room;
 
 #[tokio::test]
+#[ignore = "slow: `.ci/run --long slow` runs it"]
 async fn an_owner_moves_a_group_and_it_stays_one_chat() -> Result<()> {
     let cast = Cast::start(&[C]).await?;
     let Cast { network, alice, bob, .. } = &cast;
@@ -46,6 +47,7 @@ async fn an_owner_moves_a_group_and_it_stays_one_chat() -> Result<()> {
 }
 
 #[tokio::test]
+#[ignore = "slow: `.ci/run --long slow` runs it"]
 async fn a_takeover_by_a_plain_member_is_only_an_offer() -> Result<()> {
     let cast = Cast::start(&[C]).await?;
     let Cast { alice, bob, .. } = &cast;
@@ -130,6 +132,7 @@ async fn who_was_off_follows_two_moves_before_writing_so_that_a_removed_member_r
 }
 
 #[tokio::test]
+#[ignore = "slow: `.ci/run --long slow` runs it"]
 async fn of_two_offers_at_one_relay_only_the_chosen_one_is_followed() -> Result<()> {
     let cast = Cast::start(&[C]).await?;
     let Cast { alice, bob, .. } = &cast;
@@ -148,6 +151,7 @@ async fn of_two_offers_at_one_relay_only_the_chosen_one_is_followed() -> Result<
 }
 
 #[tokio::test]
+#[ignore = "slow: `.ci/run --long slow` runs it"]
 async fn an_owner_whose_invitation_dies_with_her_relay_is_brought_back() -> Result<()> {
     let cast = Cast::start(&[D]).await?;
     let Cast { network, alice, bob, .. } = &cast;
