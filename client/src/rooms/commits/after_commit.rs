@@ -39,7 +39,7 @@ use crate::vault::rooms::members::MemberRow;
 use crate::vault::rooms::room::RoomRow;
 use crate::vault::rooms::{
     awaited_members, changes, contexts, decided_rights, foreign_devices, invite_links, key_package_claims,
-    leaf_renewals, members, memberships, movers, room,
+    members, memberships, movers, room,
 };
 
 /// First delay after a commit that lost to another one, milliseconds. It doubles with each loss.
@@ -202,7 +202,7 @@ pub(crate) fn handle(
         tx.work = true;
     }
     if is_own {
-        leaf_renewals::remove(tx.vault.db()?, &room.room)?;
+        leaf_renewal::after_own_commit(tx, &room.room)?;
         finish_own_changes(tx, room, &before, &after, change)?;
         newcomer_history::pack::after_adding(tx, room, &(&after.accounts - &known.accounts))?;
     } else if before.had_own {

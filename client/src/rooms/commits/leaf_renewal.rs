@@ -106,6 +106,18 @@ pub(crate) fn postpone(tx: &mut ClientTx<'_>, room: &RoomId) -> Result<(), Clien
     Ok(leaf_renewals::set_due(tx.vault.db()?, room, due)?)
 }
 
+/// Drops the plan, because an own commit has renewed the leaf. But if an earlier version made that commit before the update, the leaf is
+/// still outdated. A renewal that is due then stays due, because a single command would end before a new delay.
+pub(crate) fn after_own_commit(tx: &mut ClientTx<'_>, room: &RoomId) -> Result<(), ClientError> {
+    let now = tx.now;
+    if !tx.vault.room(room)?.0.supports_large_groups() && leaf_renewals::is_due(tx.vault.db()?, room, now)? {
+        tracing::debug!(%room, "an own commit has left the leaf outdated, so its renewal stays due");
+        tx.work = true;
+        return Ok(());
+    }
+    Ok(leaf_renewals::remove(tx.vault.db()?, room)?)
+}
+
 /// Repeats a renewal at once after it has lost to another commit, if the leaf is from an earlier version. Other people may be waiting for
 /// this renewal to join, and a single command would end before a delay.
 pub(crate) fn after_loss(tx: &mut ClientTx<'_>, room: &RoomId) -> Result<(), ClientError> {

@@ -92,6 +92,7 @@ pub(crate) async fn submit(context: &Context, commit: &OwnCommit) -> Result<Comm
             // If this device is no longer on the roster, it may have been removed after its commit
             // was decided.
             ClientError::Refused { reason: Refusal::StaleEpoch | Refusal::NotMember, .. } => {
+                tracing::debug!(room = %commit.room, epoch = %commit.epoch, "another commit was faster");
                 let again =
                     clock::now().after(u64::try_from(SUPERSEDED_WAIT.as_millis()).unwrap_or_default());
                 let mut tx = context.vault.begin().await?;

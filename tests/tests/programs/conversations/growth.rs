@@ -5,7 +5,7 @@ use std::path::PathBuf;
 use anyhow::{Context as _, Result, ensure};
 use posthouse_load::{Crowd, RelayApi};
 use posthouse_spec::room::Suite;
-use posthouse_tests::{CliUser, Network, Room};
+use posthouse_tests::{CliUser, Network, Room, signal};
 use serde_json::Value;
 
 use super::fixture::{change_room, register_with_words};
@@ -138,6 +138,31 @@ async fn released_programs_found_a_group_that_grows_when_its_last_member_has_upd
     ensure!(["room", "suite", "hub"].iter().all(|key| before[key] == after[key] && !after[key].is_null()));
     ensure!(after["moves"]["current_room"].is_null() && after["outdated"].is_null());
     Ok(())
+}
+
+#[tokio::test]
+#[ignore = "needs the programs of a release in the folder POSTHOUSE_RELEASED: `.ci/run --long` builds them"]
+async fn released_programs_leave_a_commit_open_and_one_command_after_the_update_lets_the_group_grow()
+-> Result<()> {
+    let network = &start(None).await?;
+    let (alice, otto, group) = full_group_with_old_client(network).await?;
+    let (alice, group) = (&alice, &group);
+    alice.ok(&["room", "promote", "All", otto.alias()]).await?;
+    ensure_all_wait_for(&add(alice, group, &crowd(network, A, "late", 5, 1).await?).await?, 2, otto.alias())?;
+    await_devices(group, &otto, 200).await?;
+
+    // The old client makes this commit, and the new client merges it.
+    let hub = network.relay(A).pid();
+    signal("STOP", hub)?;
+    let opened = async {
+        otto.run(&["--timeout", "2", "room", "policy", "All", "--add", "member"]).await?;
+        group.until(&otto, "an open commit", |shown| shown["changes"][0]["state"] == "deciding").await
+    };
+    let opened = opened.await;
+    signal("CONT", hub)?;
+    opened?;
+    updated(network, otto).ok(&["--timeout", "60", "inbox"]).await?;
+    await_devices(group, alice, 202).await
 }
 
 #[tokio::test]
