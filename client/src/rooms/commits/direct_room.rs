@@ -85,9 +85,11 @@ pub(crate) async fn complete(
     known: &KnownAccount,
 ) -> Result<DirectRoomOutcome, ClientError> {
     let (peer, outcome) = (known.account.id(), Box::pin(take_steps(context, known)).await);
-    if outcome.is_ok() || direct_rooms::find(context.vault.read().await?.db()?, &peer)?.is_some() {
-        return outcome;
+    let Err(error) = outcome else { return outcome };
+    if direct_rooms::find(context.vault.read().await?.db()?, &peer)?.is_some() {
+        return Err(error);
     }
+    tracing::info!(%error, "a step of a new direct room has failed, but that room is no longer needed");
     key_packages::forget(context, None, &peer).await?;
     context.signals.want_work();
     Ok(DirectRoomOutcome::Ready(Vec::new()))
