@@ -36,13 +36,21 @@ pub(super) struct Converter {
     next_rank: Millis,
     /// Whether all messages so far were events. Those at the top of a group may be dated years after its first text.
     is_at_top: bool,
+    /// The id under which the previous message is stored.
+    previous: Option<MessageId>,
 }
 
 impl Converter {
     pub(super) fn new(place: Place, program: &str, about: &ChatSummary) -> Self {
         let chat = about.chat.id.as_deref();
         let seed = sha256(&[&place.id(), program.as_bytes(), chat.unwrap_or_default().as_bytes()].concat());
-        Self { place, seed, next_rank: about.first.map(millis).unwrap_or_default(), is_at_top: true }
+        Self {
+            place,
+            seed,
+            next_rank: about.first.map(millis).unwrap_or_default(),
+            is_at_top: true,
+            previous: None,
+        }
     }
 
     /// Returns one message with the files that it is to get, or several if it exceeds the limits of one.
@@ -85,6 +93,7 @@ impl Converter {
                         && message.placeholder.is_some()
                         && parts.is_empty(),
                     is_deleted: message.kind == Kind::Deleted,
+                    previous_event: None,
                 }),
                 text: text.as_ref().map(|_| piece.to_owned()),
                 files: Vec::new(),
@@ -108,6 +117,13 @@ impl Converter {
             .convert(common, edit)
             .into_iter()
             .map(|(part, _)| ForeignMessage { source: Source::EditLog, ..part })
+    }
+
+    /// Tells an event at the top which one it follows. This is a step of its own, because a message may get the id of an earlier import.
+    pub(super) fn link(&mut self, part: &mut ForeignMessage) {
+        if let Source::Export(reading) = &mut part.source {
+            reading.previous_event = self.previous.replace(part.id).filter(|_| self.is_at_top);
+        }
     }
 
     pub(super) fn place(&self) -> &Place {

@@ -156,6 +156,7 @@ impl<'a> Run<'a> {
             if let Some(stored_ids) = &mut self.stored_ids {
                 part.id = stored_ids.next(self.context, part.id).await?;
             }
+            chat.link(&mut part);
             self.add(part, files).await?;
         }
         self.progress.done += 1;

@@ -63,6 +63,8 @@ pub(crate) struct Reading {
     pub(crate) has_placeholder: bool,
     /// Whether its text is the other program's note that it was deleted.
     pub(crate) is_deleted: bool,
+    /// The event before it, if both are at the top of their chat. The ranks of those do not follow from their own times.
+    pub(crate) previous_event: Option<MessageId>,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]

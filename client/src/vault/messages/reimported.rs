@@ -8,7 +8,7 @@ use super::foreign::{ForeignMessage, Reading, Source};
 use crate::error::VaultError;
 use crate::model::body::Details;
 use crate::model::room::MessageKind;
-use crate::vault::db::columns::{json, number};
+use crate::vault::db::columns::{json, number, optional_number};
 use crate::vault::db::sql::Sql as _;
 
 /// Time by which the ranks of a message may differ between two exports that begin at different places, in milliseconds.
@@ -29,6 +29,8 @@ pub(super) struct Earlier {
     message: ForeignMessage,
     /// Number of its files whose content is on this device.
     present_files: usize,
+    /// The rank of the event that it has to follow at the top of its chat.
+    previous_rank: Option<Millis>,
 }
 
 impl Earlier {
@@ -59,13 +61,18 @@ impl Earlier {
                 author_id: again.author_id.clone(),
                 ..*again
             };
-            Ok(Some(Self { message, present_files: row.get::<_, u32>("present")? as usize }))
+            let previous_rank = optional_number(row, "previous_rank")?.map(Millis);
+            Ok(Some(Self { message, present_files: row.get::<_, u32>("present")? as usize, previous_rank }))
         };
         let query = "SELECT details, outgoing, kind, sent, rank, received, text, about, edited,
                 (SELECT count(*) FROM file_references f
-                 WHERE f.local = messages.local AND EXISTS (SELECT 1 FROM blobs b WHERE b.blob = f.blob)) AS present
-             FROM messages WHERE id = ?";
-        Ok(db.optional(query, params![again.id.as_bytes()], read)?.flatten())
+                 WHERE f.local = messages.local AND EXISTS (SELECT 1 FROM blobs b WHERE b.blob = f.blob)) AS present,
+                (SELECT p.rank FROM messages p WHERE p.id = ?2 AND p.details -> 'origin' IS NOT NULL) AS previous_rank
+             FROM messages WHERE id = ?1";
+        let previous = again.reading().previous_event;
+        Ok(db
+            .optional(query, params![again.id.as_bytes(), previous.as_ref().map(MessageId::as_bytes)], read)?
+            .flatten())
     }
 
     /// Checks whether a source has more files than this message. If their content comes with them, only files count that are on this
@@ -87,6 +94,10 @@ impl Earlier {
         let mut merged = stored.clone();
         if corrects && again.source != Source::EditLog {
             merged.correct_details(again);
+            // The event before it has got another time, while its own time has stayed.
+            if let Some(previous) = self.previous_rank.filter(|previous| *previous > merged.rank) {
+                merged.rank = previous.after(1);
+            }
         }
         if let Some(text) = new_text(stored, again, corrects, takes_files) {
             (merged.text, merged.edited) = (text, again.edited);
@@ -123,7 +134,11 @@ impl ForeignMessage {
             self.origin.author.clone_from(&again.origin.author);
         }
         // A wrong time in an earlier message has also pushed the ranks of those after it.
-        if again.sent != self.sent || self.rank > again.rank.after(MAX_RANK_LEAD_MS) {
+        let is_too_late = self.rank >= again.rank.after(MAX_RANK_LEAD_MS);
+        // Another device may have moved an event to keep it behind the one before it.
+        let has_moved =
+            again.source == Source::OtherDevice && again.kind == MessageKind::Room && again.rank > self.rank;
+        if again.sent != self.sent || is_too_late || has_moved {
             self.edited = self.edit_delay().map(|delay| again.sent.after(delay));
             (self.sent, self.rank) = (again.sent, again.rank);
         }

@@ -152,6 +152,21 @@ async fn corrected_dates_leave_the_messages_in_their_order() -> Result<()> {
 }
 
 #[tokio::test]
+async fn corrected_dates_leave_the_first_events_in_their_order() -> Result<()> {
+    let importer = Importer::start().await?;
+    // Only the second date is the same in both orders.
+    let chat = "05/06/2024, 10:00 - Ann created group \"Choir\"\n06/06/2024, 10:00 - Ann added you\n07/06/2024, 10:00 - Ann: Hello\n";
+    for dates in ["month-first", "day-first"] {
+        importer.import(&[("Choir.txt", chat)], &["--dates", dates]).await?;
+        importer
+            .expect("Choir (WhatsApp)", &["Ann created group \"Choir\"", "Ann added you", "Ann: Hello"])
+            .await?;
+    }
+    ensure!(importer.import(&[("Choir.txt", chat)], &["--dates", "day-first"]).await? == [0, 0]);
+    Ok(())
+}
+
+#[tokio::test]
 async fn two_chats_of_one_name_keep_both_files_of_one_minute() -> Result<()> {
     let importer = Importer::start().await?;
     let line = "15/03/2024, 10:06 - Bob: plan.pdf (file attached)\n";
