@@ -43,6 +43,7 @@ async fn conversations_pass_with_shards() -> anyhow::Result<()> {
 #[ignore = "slow: `.ci/run --long cluster` runs it"]
 async fn a_few_conversations_pass_with_shards() -> anyhow::Result<()> {
     let names = [
+        "--include-ignored",
         "a_message_is_sent_delivered_and_read_and_its_writer_knows",
         "a_device_is_woken_once_and_the_push_service_learns_nothing_else",
         "a_running_device_follows_by_itself_there_and_back",

@@ -78,7 +78,8 @@ async fn one_peer_has_no_more_connections_than_it_may() -> Result<()> {
     let mut others = futures::future::try_join_all((1..ATTEMPTS).map(|_| fixture.connect())).await?;
     let answers = futures::future::join_all(others.iter_mut().map(Connection::is_admitted)).await;
     let taken = 1 + answers.into_iter().filter(|is_admitted| *is_admitted).count();
-    ensure!(taken <= CONNECTIONS, "{taken} of {ATTEMPTS} connections were accepted");
+    // With only the first one, no probe would have been answered at all.
+    ensure!((2..=CONNECTIONS).contains(&taken), "{taken} of {ATTEMPTS} connections were accepted");
     drop(first);
     Ok(())
 }
