@@ -347,7 +347,10 @@ async fn web_push_wakes_once_and_learns_nothing() {
 /// Starts a gateway in front of a service. Returns a mock that records what the gateway gets, and the target of a phone.
 async fn gateway(name: &str, service: &Mock) -> (Mock, Value) {
     let folder = tempfile::tempdir().unwrap();
-    let config = write_config(folder.path(), google(Log::default()).await, service.address, service.address);
+    let (path, access, address) = (folder.path().to_owned(), google(Log::default()).await, service.address);
+    // An RSA key can take seconds to make. A relay on the same thread would lose its lease in PostgreSQL meanwhile.
+    let config = tokio::task::spawn_blocking(move || write_config(&path, access, address, address));
+    let config = config.await.unwrap();
     let gateway = Gateway::open(&config, Arc::new(|| NOW)).unwrap();
     let token = PushToken { service: name.into(), app: "chat".into(), token: TOKEN.into() };
     let sealed = Base64(seal(&SealKey::from_slice(&gateway.key()).unwrap(), &token).unwrap());
