@@ -29,6 +29,14 @@ fn folder() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("../app/tests")
 }
 
+/// Returns the desktop app in the folder `POSTHOUSE_PROGRAMS`, or else the one that was built with these tests.
+fn desktop_program() -> PathBuf {
+    match std::env::var_os("POSTHOUSE_PROGRAMS") {
+        Some(folder) => Path::new(&folder).join("posthouse-desktop"),
+        None => env!("CARGO_BIN_EXE_posthouse-desktop").into(),
+    }
+}
+
 /// Deletes all chunks of files in a relay's data folder. The folders stay, because a missing one is a fault of the disk.
 fn delete_chunks(data: &Path) -> Result<()> {
     for prefix in 0..=u8::MAX {
@@ -69,7 +77,7 @@ async fn run_in(form: &str, script: &str, domains: &[&str]) -> Result<()> {
     let (desktop, client) = if is_windows {
         (wine::starter("posthouse-desktop", network.folder())?, wine::starter("posthouse", network.folder())?)
     } else {
-        (env!("CARGO_BIN_EXE_posthouse-desktop").into(), network.programs().client.clone())
+        (desktop_program(), network.programs().client.clone())
     };
     let setup = json!({
         "isWindows": is_windows,
