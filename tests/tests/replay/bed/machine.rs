@@ -1,7 +1,8 @@
 //! Runs a test in a process of its own, on the deterministic machine of `machine.c`.
 
+use std::fs::File;
 use std::path::{Path, PathBuf};
-use std::process::{Command, Stdio};
+use std::process::{Command, ExitStatus, Stdio};
 use std::sync::OnceLock;
 use std::time::{Duration, Instant};
 
@@ -20,8 +21,9 @@ const LOG: &str = "POSTHOUSE_LOG";
 /// Settings of the C library's allocator: one heap of huge pages that never shrinks, and large caches. They save a fifth of the time.
 const ALLOCATOR: &str = "glibc.malloc.arena_max=1:glibc.malloc.hugetlb=1:glibc.malloc.top_pad=0x4000000:\
     glibc.malloc.trim_threshold=0x40000000:glibc.malloc.mmap_threshold=0x2000000:glibc.malloc.tcache_count=4096:glibc.malloc.mxfast=0";
-/// Real time after which a run counts as stuck.
-const TIMEOUT: Duration = Duration::from_secs(600);
+/// Real time without any output after which a run counts as stuck. A whole run has no limit in real time, because its length depends on
+/// the load of the computer, and each of its waits has a limit in virtual time.
+const SILENCE: Duration = Duration::from_secs(600);
 
 /// The result of one run.
 pub(crate) struct Run {
@@ -95,7 +97,7 @@ pub(crate) fn run(test: &str, seed: u64, earlier: Option<&Run>, logs: Option<&st
         copy_folder(earlier.folder.path(), folder.path());
     }
     let output = folder.path().join("output");
-    let file = std::fs::File::create(&output).expect("a file");
+    let file = File::create(&output).expect("a file");
     let mut command = Command::new(std::env::current_exe().expect("this program"));
     command.args([test, "--exact", "--include-ignored", "--nocapture", "--test-threads=1", "--quiet"]);
     command.env_clear().envs(std::env::var(LOG).ok().as_deref().or(logs).map(|filter| (LOG, filter)));
@@ -109,18 +111,33 @@ pub(crate) fn run(test: &str, seed: u64, earlier: Option<&Run>, logs: Option<&st
     std::fs::write(folder.path().join("root.pem"), root).expect("the folder is writable");
     command.env("SSL_CERT_FILE", "root.pem");
     command.current_dir(folder.path()).stdin(Stdio::null());
-    command.stdout(file.try_clone().expect("a file")).stderr(file);
+    command.stdout(file.try_clone().expect("a file")).stderr(file.try_clone().expect("a file"));
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().expect("a runtime");
-    let ended = runtime.block_on(async {
-        tokio::time::timeout(TIMEOUT, tokio::process::Command::from(command).kill_on_drop(true).status())
-            .await
-    });
+    let ended = runtime.block_on(run_while_it_writes(command, &file, SILENCE));
     let mut output = std::fs::read_to_string(output).expect("the output");
-    let passed = ended.as_ref().is_ok_and(|status| status.as_ref().is_ok_and(|status| status.success()));
+    let passed = ended.is_some_and(|status| status.success());
     if !passed {
-        output.push_str(&format!("seed {seed} ended with {ended:?}\n"));
+        let how = ended.map_or_else(|| format!("{SILENCE:?} of silence"), |status| status.to_string());
+        output.push_str(&format!("seed {seed} ended with {how}\n"));
     }
     Run { passed: passed && output.trim_end().ends_with("passed"), output, folder }
+}
+
+/// Runs a command to its end. Kills it and returns `None` if it has written nothing to `output` for as long as `silence`.
+async fn run_while_it_writes(command: Command, output: &File, silence: Duration) -> Option<ExitStatus> {
+    let mut child = tokio::process::Command::from(command).spawn().expect("this program starts");
+    let (mut written, mut written_at) = (0, Instant::now());
+    while written_at.elapsed() < silence {
+        if let Ok(status) = tokio::time::timeout(silence / 10, child.wait()).await {
+            return Some(status.expect("the status of a child"));
+        }
+        let length = output.metadata().expect("an open file").len();
+        if length > written {
+            (written, written_at) = (length, Instant::now());
+        }
+    }
+    child.kill().await.expect("a child can be killed");
+    None
 }
 
 pub(crate) fn test_name() -> String {
