@@ -405,3 +405,38 @@ fn somebody_who_accepts_their_addition_after_a_move_follows_without_a_second_que
         );
     });
 }
+
+#[test]
+#[ignore = "slow: `.ci/run --long stories` runs it"]
+fn somebody_who_is_removed_and_added_again_between_two_missed_moves_is_a_member() {
+    story(async |world| {
+        world.add_people("olga@a adam@b bob@b cara@a").await;
+        // A device may join the two successors in either order. With several groups, both orders occur.
+        let mut groups = Vec::new();
+        for _ in 0..6 {
+            let group = world.group("olga", "adam bob cara").await;
+            for name in ["adam", "bob"] {
+                world.change("olga", &group, "admin", name).await;
+            }
+            groups.push(group);
+        }
+        world.wait(30).await;
+        world.offline("cara").await;
+        for group in &groups {
+            world.move_group("bob", group).await;
+            world.wait(10).await;
+            world.change("adam", group, "remove", "cara").await;
+            world.wait(10).await;
+            world.move_group("adam", group).await;
+            world.wait(20).await;
+            world.change("adam", group, "add", "cara").await;
+        }
+        world.wait(30).await;
+        world.online("cara").await;
+        world.wait(60).await;
+        for group in &groups {
+            assert_eq!(world["cara"].state(group).await, Some(RoomState::Active));
+            world.all_hear_each_other("olga adam cara", group).await;
+        }
+    });
+}

@@ -141,10 +141,12 @@ pub(super) fn concluded(
     Ok(Membership { account: *account, state, time: known.max(entered) })
 }
 
-/// Records the hub's time at which this device has entered a room of a group.
+/// Records the hub's time at which this device has entered a room of a group, unless a later time is known. A device that has missed
+/// two moves may join the second successor first, and a removal between the two invitations must not outweigh the later one.
 pub(crate) fn entered(tx: &mut ClientTx<'_>, chat: &RoomId, time: Millis) -> Result<(), VaultError> {
-    let own = Membership { account: tx.owner.account.id(), state: MembershipState::Added, time };
-    memberships::put(tx.vault.db()?, chat, &own, None)
+    let (db, account) = (tx.vault.db()?, tx.owner.account.id());
+    let time = time.max(memberships::of(db, chat, &account)?.membership.time);
+    memberships::put(db, chat, &Membership { account, state: MembershipState::Added, time }, None)
 }
 
 /// Records that a member has left, although no commit of the current room shows it.
