@@ -435,7 +435,8 @@ fn somebody_who_is_removed_and_added_again_between_two_missed_moves_is_a_member(
         world.online("cara").await;
         world.wait(60).await;
         for group in &groups {
-            assert_eq!(world["cara"].state(group).await, Some(RoomState::Active));
+            // If her device has seen the removal first, the second invitation is a request.
+            world.joins("cara", group).await;
             world.all_hear_each_other("olga adam cara", group).await;
         }
     });
