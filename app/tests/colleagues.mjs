@@ -63,7 +63,7 @@ await play(async (cast) => {
   await page.getByLabel('Who can mention them').selectOption('Only owners');
   await anna.sees('You changed who can mention @all and teams');
   await page.locator('.composer textarea').pressSequentially('Figures, @sa');
-  await page.getByRole('option', {name: '@Sales'}).waitFor();
+  await page.locator('.suggestions').getByRole('option', {name: '@Sales'}).waitFor();
   await review(page, 'suggestion of a team');
   await page.keyboard.press('Enter');
   await page.keyboard.press('Enter');

@@ -9,11 +9,13 @@ const BOB = 'bob@a.localhost';
 async function composer(alice) {
   const {page} = alice;
   const input = page.getByLabel('Write a message');
+  // The rows of the chat list are options too, and show the draft.
+  const suggestion = (name) => page.locator('.suggestions').getByRole('option', {name});
   await input.fill('Look @bo');
-  await page.getByRole('option', {name: BOB}).and(page.locator('button')).waitFor();
+  await suggestion(BOB).waitFor();
   await input.press('Tab');
   await input.pressSequentially(':tulip');
-  await page.getByRole('option', {name: 'tulip'}).click();
+  await suggestion('tulip').click();
   await page.getByRole('button', {name: 'Emoji'}).click();
   await page.getByRole('searchbox').fill('sunflower');
   await page.getByRole('button', {name: 'sunflower'}).click();
