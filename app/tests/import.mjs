@@ -7,6 +7,9 @@ import {fileURLToPath} from 'node:url';
 import {Person, byForm} from './form.mjs';
 import {Person as Desktop, checkProblems, does, keyOf, picture, placeOf, play, review, setup, step} from './stage.mjs';
 
+/** For what appears once an export is read. A debug build can need half a minute of CPU time for the largest one. */
+const AFTER_READING = {timeout: 300_000};
+
 const source = (path) => fileURLToPath(new URL(`../../${path}`, import.meta.url));
 const press = (page, name) => page.getByRole('button', {name, exact: typeof name === 'string'}).click();
 const lines = (count, day) => Array.from({length: count}, (_, at) => `${day}, 12:00 - Bob: old text ${at}\n`).join('');
@@ -66,8 +69,7 @@ await play(async (cast) => {
   await byForm({desktop: () => link(alice, second), phone: () => second.enter()})();
   const bring = byForm({desktop: drop, phone: choose});
   const confirm = async (me) => {
-    // The question comes when a debug build has read the whole export.
-    await page.getByLabel('Who are you?').selectOption({label: me}, {timeout: 120_000});
+    await page.getByLabel('Who are you?').selectOption({label: me}, AFTER_READING);
     await press(page, 'Import');
   };
 
@@ -128,7 +130,7 @@ await play(async (cast) => {
   await step('the window can be used during an import, which can be stopped and removed', async () => {
     await bring(alice, write('WhatsApp Chat with Choir.txt', lines(60_000, '23/04/2024')), '.conversation');
     await confirm('None of these');
-    await page.locator('.chat-row', {hasText: 'Choir'}).waitFor({timeout: 60_000});
+    await page.locator('.chat-row', {hasText: 'Choir'}).waitFor(AFTER_READING);
     await alice.choose('Bob');
     await alice.say('Meanwhile');
     await alice.toList();
