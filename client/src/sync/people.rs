@@ -29,11 +29,12 @@ use crate::rooms::inbound::decrypt::drain_with;
 use crate::rooms::members::join::join;
 use crate::rooms::members::leave_answers;
 use crate::rooms::members::welcome::{ended_membership, hint, is_own, is_theirs, predates_revocation};
+use crate::rooms::moving::offers;
 use crate::vault::delivery::outbox;
 use crate::vault::messages::deferred;
 use crate::vault::people::requests::{Answer, RequestRow};
 use crate::vault::people::{contacts, requests};
-use crate::vault::rooms::{displaced_chats, roster_checks};
+use crate::vault::rooms::{displaced_chats, room, roster_checks};
 
 /// Reports new and removed blocks to the relay.
 pub(super) async fn tell_blocks(context: &Context) -> Result<(), ClientError> {
@@ -342,8 +343,15 @@ pub(crate) async fn join_now(
     Ok(Some(events))
 }
 
-/// Does the part of [`join_now`] that changes only the vault. Returns `false` if some data is missing.
+/// Does the part of [`join_now`] that changes only the vault. Returns `false` if some data is missing, or if the invitation is outdated.
 pub(super) fn join_within(tx: &mut ClientTx<'_>, request: &RequestRow) -> Result<bool, ClientError> {
+    // Since the invitation was admitted, another job may have joined a later successor. Joining now would reopen the group.
+    if let Some(previous) = &request.continues
+        && let Some(current) = room::current(tx.vault.db()?, previous)?
+        && offers::precedes_removal(tx, request, &current)?
+    {
+        return Ok(false);
+    }
     let welcome = requests::welcome(tx.vault.db()?, &request.room)?;
     let own = &tx.owner.account;
     let inviter = if request.account == own.id() {

@@ -1,6 +1,9 @@
 //! Whose card closes a group.
 
+use std::collections::BTreeSet;
+
 use posthouse_spec::card::Removal;
+use posthouse_spec::client::Delivery;
 use posthouse_spec::{Millis, RoomId};
 
 use super::group_helpers::{change, member, state};
@@ -10,8 +13,12 @@ use super::world::{Person, World};
 use crate::identity::verification;
 use crate::rooms::client_tx::ClientTx;
 use crate::rooms::moving::membership::{left_behind, received_cards};
-use crate::vault::rooms::{cards, removal_cards, room};
-use crate::{RoomChange, RoomState, clock};
+use crate::rooms::moving::offers;
+use crate::rooms::moving::offers::Verdict;
+use crate::vault::people::requests;
+use crate::vault::people::requests::RequestRow;
+use crate::vault::rooms::{cards, memberships, removal_cards, room};
+use crate::{RoomChange, RoomState, clock, sync};
 
 /// Delivers a card that is dated a minute ahead. Returns the state of the group afterwards.
 async fn tell(from: &Person, to: &Person, room: RoomId, received: Millis) -> RoomState {
@@ -79,6 +86,75 @@ async fn a_card_from_before_the_addition_is_ignored_whatever_its_date() {
     let ([_, bob, carol, _], room) = Box::pin(four(&hub)).await;
     assert_eq!(tell(&bob, &carol, room, Millis(1)).await, RoomState::Active);
     assert_eq!(tell(&bob, &carol, room, clock::now().after(60_000)).await, RoomState::Removed);
+}
+
+/// Moves a group twice. Returns the two invitations of a member who has admitted both, and has joined neither yet.
+async fn admit_two_successors(hub: &Hub, mover: &Person, late: &Person, room: RoomId) -> [RequestRow; 2] {
+    for _ in 0..2 {
+        mover.client.move_room(&room).await.expect("founded");
+        hub.settle(&[mover]).await;
+    }
+    let mut invitations = hub.take(late);
+    invitations.retain(|item| matches!(item, Delivery::Welcome(_)));
+    late.gets(&invitations).await;
+    let mut tx = ClientTx::begin(late.context()).await.expect("the vault");
+    let requests = requests::to_successors(tx.vault.db().expect("the vault")).expect("the vault");
+    for request in &requests {
+        let verdict = offers::judge(&mut tx, request, &BTreeSet::new()).expect("judged");
+        let Verdict::Follow(succession) = verdict else { panic!("an owner's move is followed") };
+        offers::follow(&mut tx, request, &succession).expect("stored");
+    }
+    tx.commit().await.expect("the vault");
+    requests.try_into().expect("two invitations")
+}
+
+/// Returns the time before which a removal does not close the group.
+async fn entry_time(person: &Person, room: &RoomId) -> Millis {
+    let mut reader = person.context().vault.read().await.expect("the vault");
+    let own = person.context().owner.account.id();
+    memberships::of(reader.db().expect("the vault"), room, &own).expect("the vault").membership.time
+}
+
+#[tokio::test]
+async fn joining_the_first_of_two_successors_last_keeps_the_later_entry() {
+    let hub = Hub::new(World::new()).await;
+    let ([alice, _, carol, _], room) = Box::pin(four(&hub)).await;
+    let [first, second] = Box::pin(admit_two_successors(&hub, &alice, &carol, room)).await;
+    sync::join_now(carol.context(), &second).await.expect("the vault").expect("joined");
+    let entered = entry_time(&carol, &room).await;
+    sync::join_now(carol.context(), &first).await.expect("the vault").expect("joined");
+    assert_eq!(entry_time(&carol, &room).await, entered);
+}
+
+#[tokio::test]
+async fn joining_the_first_of_two_successors_last_does_not_undo_a_card() {
+    let hub = Hub::new(World::new()).await;
+    let ([alice, _, carol, _], room) = Box::pin(four(&hub)).await;
+    let [first, second] = Box::pin(admit_two_successors(&hub, &alice, &carol, room)).await;
+    sync::join_now(carol.context(), &second).await.expect("the vault").expect("joined");
+    assert_eq!(tell(&alice, &carol, second.room, clock::now().after(60_000)).await, RoomState::Removed);
+    sync::join_now(carol.context(), &first).await.expect("the vault");
+    assert_eq!(state(&carol, &room).await, RoomState::Removed);
+
+    carol.works().await;
+    let mut reader = carol.context().vault.read().await.expect("the vault");
+    assert!(requests::to_successors(reader.db().expect("the vault")).expect("the vault").is_empty());
+}
+
+#[tokio::test]
+async fn a_leave_that_a_fast_clock_has_dated_does_not_outlast_the_next_addition() {
+    let hub = Hub::new(World::new()).await;
+    let ([alice, _, carol, _], room) = Box::pin(four(&hub)).await;
+    carol.context().signals.set_clock_offset(Some(-60 * 60 * 1_000));
+    carol.client.leave(&room).await.expect("she is a member");
+    assert!(entry_time(&carol, &room).await > clock::now());
+    carol.context().signals.set_clock_offset(Some(0));
+    change(&alice, &room, RoomChange::Remove { member: member(&carol) }).await;
+    hub.settle(&[&alice, &carol]).await;
+    change(&alice, &room, RoomChange::Add { alias: carol.alias().clone() }).await;
+    hub.settle(&[&alice, &carol]).await;
+    assert_eq!(state(&carol, &room).await, RoomState::Active);
+    assert!(entry_time(&carol, &room).await <= clock::now());
 }
 
 #[tokio::test]

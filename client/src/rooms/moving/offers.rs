@@ -182,15 +182,24 @@ fn judge_as_former_member(
     current: &RoomRow,
     succession: Succession,
 ) -> Result<Verdict, ClientError> {
-    let (db, own) = (tx.vault.db()?, tx.owner.account.id());
-    // A device that has missed two moves may have entered the second successor first, and have found its removal there.
-    if successors::ancestors(db, &current.room)?.contains(&request.room)
-        && request.received < memberships::of(db, &current.chat, &own)?.membership.time
-    {
+    if precedes_removal(tx, request, current)? {
         return Ok(Verdict::Lost);
     }
-    let was_member = team_rule::homes(db, current)?.contains_key(&request.account);
+    let was_member = team_rule::homes(tx.vault.db()?, current)?.contains_key(&request.account);
     Ok(if was_member { Verdict::Return(succession) } else { Verdict::Unrelated })
+}
+
+/// Checks whether an invitation is to an earlier room of a group that the account is out of since. A device that has missed two moves may
+/// enter the second successor first, and find its removal there.
+pub(crate) fn precedes_removal(
+    tx: &mut ClientTx<'_>,
+    request: &RequestRow,
+    current: &RoomRow,
+) -> Result<bool, ClientError> {
+    let (db, own) = (tx.vault.db()?, tx.owner.account.id());
+    Ok(current.is_over()
+        && successors::ancestors(db, &current.room)?.contains(&request.room)
+        && request.received < memberships::of(db, &current.chat, &own)?.membership.time)
 }
 
 /// Lets a recovered device judge by the members in its backup. That is safe only if the account has entered the successor before, because

@@ -1,7 +1,7 @@
 //! Table of the last decision about each account in a group.
 //!
-//! The row of this device's own account has the hub's time at which the device entered the group. Its later decisions are dated after
-//! that, and so after all additions that it has not seen.
+//! The row of this device's own account has the time of its latest entry into the group, or of its leave. The device's later decisions
+//! are dated after that, and so after all additions that it has not seen.
 
 use posthouse_spec::room::{Membership, MembershipState};
 use posthouse_spec::{AccountId, Millis, RoomId};

@@ -144,8 +144,9 @@ pub(super) fn concluded(
 /// Records the hub's time at which this device has entered a room of a group, unless a later time is known. A device that has missed
 /// two moves may join the second successor first, and a removal between the two invitations must not outweigh the later one.
 pub(crate) fn entered(tx: &mut ClientTx<'_>, chat: &RoomId, time: Millis) -> Result<(), VaultError> {
-    let (db, account) = (tx.vault.db()?, tx.owner.account.id());
-    let time = time.max(memberships::of(db, chat, &account)?.membership.time);
+    let (now, db, account) = (tx.time(), tx.vault.db()?, tx.owner.account.id());
+    // The known time may be that of a leave, which a fast clock has dated in the future.
+    let time = time.max(memberships::of(db, chat, &account)?.membership.time.min(now));
     memberships::put(db, chat, &Membership { account, state: MembershipState::Added, time }, None)
 }
 
