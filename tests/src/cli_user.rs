@@ -324,14 +324,15 @@ impl CliUser {
         self.expect_from(other, &["hello yourself"]).await
     }
 
-    /// Waits for a message request of another user.
+    /// Waits for a message request of another user, until its sender is verified. Only then is it certain that the user is asked.
     ///
     /// # Errors
     /// It does not arrive.
     pub async fn await_request(&self, from: &Self) -> Result<()> {
         let asked = async || -> Result<bool> {
             let lines = self.ok(&["requests", "--offline"]).await?;
-            Ok(lines.iter().any(|line| line["type"] == "request" && line["alias"] == from.alias()))
+            let mut verified = lines.iter().filter(|line| line["verified"] == true);
+            Ok(verified.any(|line| line["type"] == "request" && line["alias"] == from.alias()))
         };
         self.listen_until(&format!("the request of {}", from.alias), asked).await
     }

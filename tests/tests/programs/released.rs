@@ -392,7 +392,8 @@ async fn a_draft_a_call_a_mention_and_the_people_of_0_4_0_are_kept() -> Result<(
     dora.ok(&["inbox"]).await?;
     let erik = CliUser::register(&network, "erik@a.localhost").await?;
     erik.deliver(&["send", "dora@a.localhost", "hello"]).await?;
-    dora.await_request(&erik).await?;
+    // He is a colleague, so there is no message request.
+    dora.expect_from(&erik, &["hello"]).await?;
     let known = dora.ok(&["whoami"]).await?;
     ensure!(known[0]["alias"] == "dora.roth@a.localhost", "{known:?}");
     Ok(())
