@@ -39,6 +39,8 @@ await play(async (add) => {
   await send('--file', ...photos, '--caption', 'The meadow');
   await send('```\nwater --all\n```');
   await send('Shall we meet at the gate at six? I will bring the seeds and two spades.');
+  // A linked device gets the names that the first device knows at that moment, and others only with the person's next text.
+  await does('bob', 'requests');
   await bob.enter({context: PHONE});
 
   const {page} = bob;
@@ -89,7 +91,6 @@ await play(async (add) => {
 
   await step('the head of a chat has two lines on a small phone, and cuts nothing', async () => {
     await toChat();
-    // A linked device learns the name after the history.
     await title.getByText('Alice Adler').waitFor();
     await page.setViewportSize({width: 360, height: 640});
     const [name, address, state] = await title.evaluate((title) => {

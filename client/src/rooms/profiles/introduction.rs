@@ -29,6 +29,12 @@ pub(crate) fn after_addition(tx: &mut ClientTx<'_>, room: &RoomRow) -> Result<()
     } else {
         profiles::forget_introduction(db, &place)?;
     }
+    // Texts in a direct room are usually addressed to the person, and not to the room.
+    if let Some(peer) = &room.peer
+        && let (Some(alias), _) = contacts::alias_and_standing(db, peer)?
+    {
+        profiles::forget_introduction(db, &alias.to_string())?;
+    }
     Ok(())
 }
 

@@ -72,6 +72,29 @@ async fn a_new_device_without_a_backup_comes_back_into_the_rooms_of_its_account(
 }
 
 #[tokio::test]
+async fn a_new_device_gets_a_contacts_name_with_their_next_text() -> Result<()> {
+    let network = Network::with_two_relays().await?;
+    let (alice, words) = register_with_words(&network, "alice@a.localhost").await?;
+    let bob = CliUser::register(&network, "bob@b.localhost").await?;
+    bob.ok(&["profile", "set", "--name", "Bob Berg"]).await?;
+    alice.befriend(&bob).await?;
+    let new = CliUser::with_home(&network, alice.alias(), "new-machine")?;
+    let args = ["recover", new.alias(), "--relay", new.relay_url(), "--others", "keep"];
+    let recovered = new.run_with_input(&args, &words).await?;
+    ensure!(recovered.code == Some(0), "{recovered:?}");
+    let mut listening = bob.listen().await?;
+    listening.next_of("caught-up").await?;
+    new.listen_until_in_rooms(1).await?;
+    listening.terminate().await?;
+    bob.send(&alice, "welcome back").await?;
+    new.expect_from(&bob, &["welcome back"]).await?;
+    let chat = new.ok(&["history", bob.alias(), "--offline"]).await?;
+    let text = chat.iter().find(|line| line["text"] == "welcome back").context("the text is gone")?;
+    ensure!(text["sender_shown"]["name"] == "Bob Berg", "{text}");
+    Ok(())
+}
+
+#[tokio::test]
 async fn the_question_stands_above_its_answer_for_everybody() -> Result<()> {
     let network = Network::with_two_relays().await?;
     let ann = CliUser::register(&network, "ann@a.localhost").await?;
