@@ -88,7 +88,8 @@ async fn a_card_from_before_the_addition_is_ignored_whatever_its_date() {
     assert_eq!(tell(&bob, &carol, room, clock::now().after(60_000)).await, RoomState::Removed);
 }
 
-/// Moves a group twice. Returns the two invitations of a member who has admitted both, and has joined neither yet.
+/// Moves a group twice. Returns the two invitations of a member who has admitted both, and has joined neither yet. Both have reached
+/// the member's relay only after the second move.
 async fn admit_two_successors(hub: &Hub, mover: &Person, late: &Person, room: RoomId) -> [RequestRow; 2] {
     for _ in 0..2 {
         mover.client.move_room(&room).await.expect("founded");
@@ -96,6 +97,11 @@ async fn admit_two_successors(hub: &Hub, mover: &Person, late: &Person, room: Ro
     }
     let mut invitations = hub.take(late);
     invitations.retain(|item| matches!(item, Delivery::Welcome(_)));
+    for (item, delay) in invitations.iter_mut().zip(1..) {
+        if let Delivery::Welcome(welcome) = item {
+            welcome.received = clock::now().after(delay);
+        }
+    }
     late.gets(&invitations).await;
     let mut tx = ClientTx::begin(late.context()).await.expect("the vault");
     let requests = requests::to_successors(tx.vault.db().expect("the vault")).expect("the vault");
@@ -122,6 +128,8 @@ async fn joining_the_first_of_two_successors_last_keeps_the_later_entry() {
     let [first, second] = Box::pin(admit_two_successors(&hub, &alice, &carol, room)).await;
     sync::join_now(carol.context(), &second).await.expect("the vault").expect("joined");
     let entered = entry_time(&carol, &room).await;
+    // Her clock is slow, which must not matter.
+    carol.context().signals.set_clock_offset(Some(60 * 60 * 1_000));
     sync::join_now(carol.context(), &first).await.expect("the vault").expect("joined");
     assert_eq!(entry_time(&carol, &room).await, entered);
 }
@@ -152,9 +160,13 @@ async fn a_leave_that_a_fast_clock_has_dated_does_not_outlast_the_next_addition(
     change(&alice, &room, RoomChange::Remove { member: member(&carol) }).await;
     hub.settle(&[&alice, &carol]).await;
     change(&alice, &room, RoomChange::Add { alias: carol.alias().clone() }).await;
+    hub.settle(&[&alice]).await;
+    let added = clock::now();
+    // She joins half an hour later.
+    carol.context().signals.set_clock_offset(Some(-30 * 60 * 1_000));
     hub.settle(&[&alice, &carol]).await;
     assert_eq!(state(&carol, &room).await, RoomState::Active);
-    assert!(entry_time(&carol, &room).await <= clock::now());
+    assert!(entry_time(&carol, &room).await <= added);
 }
 
 #[tokio::test]

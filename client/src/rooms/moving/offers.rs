@@ -21,7 +21,7 @@ use crate::rooms::client_tx::ClientTx;
 use crate::rooms::members::{devices, owners, welcome};
 use crate::rooms::teams::team_rule;
 use crate::vault::account::own_move;
-use crate::vault::messages::deferred;
+use crate::vault::messages::{deferred, order};
 use crate::vault::people::requests;
 use crate::vault::people::requests::{Answer, RequestRow};
 use crate::vault::rooms::room::RoomRow;
@@ -197,9 +197,14 @@ pub(crate) fn precedes_removal(
     current: &RoomRow,
 ) -> Result<bool, ClientError> {
     let (db, own) = (tx.vault.db()?, tx.owner.account.id());
-    Ok(current.is_over()
-        && successors::ancestors(db, &current.room)?.contains(&request.room)
-        && request.received < memberships::of(db, &current.chat, &own)?.membership.time)
+    if !current.is_over() || !successors::ancestors(db, &current.room)?.contains(&request.room) {
+        return Ok(false);
+    }
+    // The hub's time counts, because the invitation may have been delayed on its way to this account's relay.
+    let decision =
+        requests::welcome(db, &request.room)?.and_then(|welcome| welcome.decided.decision.peek().ok());
+    let invited = order::believed(decision.and_then(|decision| decision.time), request.received);
+    Ok(invited < memberships::of(db, &current.chat, &own)?.membership.time)
 }
 
 /// Lets a recovered device judge by the members in its backup. That is safe only if the account has entered the successor before, because

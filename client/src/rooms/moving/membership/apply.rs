@@ -26,7 +26,7 @@ use crate::vault::rooms::awaited_members::AwaitedMember;
 use crate::vault::rooms::changes::{Automatic, ChangeRow};
 use crate::vault::rooms::room::RoomRow;
 use crate::vault::rooms::teams::{self, Tie};
-use crate::vault::rooms::{awaited_members, changes, contexts, members, memberships, movers};
+use crate::vault::rooms::{awaited_members, changes, contexts, members, memberships, movers, room};
 
 /// Time before a removal is repeated, milliseconds. Meanwhile others can tell of a later addition.
 const REMOVE_AFTER_MS: u64 = 5_000;
@@ -141,13 +141,18 @@ pub(super) fn concluded(
     Ok(Membership { account: *account, state, time: known.max(entered) })
 }
 
-/// Records the hub's time at which this device has entered a room of a group, unless a later time is known. A device that has missed
-/// two moves may join the second successor first, and a removal between the two invitations must not outweigh the later one.
+/// Records the hub's time at which this device has entered a room of a group.
 pub(crate) fn entered(tx: &mut ClientTx<'_>, chat: &RoomId, time: Millis) -> Result<(), VaultError> {
-    let (now, db, account) = (tx.time(), tx.vault.db()?, tx.owner.account.id());
-    // The known time may be that of a leave, which a fast clock has dated in the future.
-    let time = time.max(memberships::of(db, chat, &account)?.membership.time.min(now));
-    memberships::put(db, chat, &Membership { account, state: MembershipState::Added, time }, None)
+    let own = Membership { account: tx.owner.account.id(), state: MembershipState::Added, time };
+    memberships::put(tx.vault.db()?, chat, &own, None)
+}
+
+/// Returns the time of this device's latest entry into the group of `room`, unless the user has left since. The stored time is then
+/// that of the leave, which comes from the device's own clock.
+pub(crate) fn last_entry(tx: &mut ClientTx<'_>, room: &RoomId) -> Result<Option<Millis>, VaultError> {
+    let (db, own) = (tx.vault.db()?, tx.owner.account.id());
+    let current = room::current(db, room)?.filter(|current| current.state != RoomState::Left);
+    current.map(|current| Ok(memberships::of(db, &current.chat, &own)?.membership.time)).transpose()
 }
 
 /// Records that a member has left, although no commit of the current room shows it.
