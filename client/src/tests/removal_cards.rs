@@ -12,7 +12,7 @@ use super::successors::four;
 use super::world::{Person, World};
 use crate::identity::verification;
 use crate::rooms::client_tx::ClientTx;
-use crate::rooms::moving::membership::{left_behind, received_cards};
+use crate::rooms::moving::membership::{apply, left_behind, received_cards};
 use crate::rooms::moving::offers;
 use crate::rooms::moving::offers::Verdict;
 use crate::vault::people::requests;
@@ -147,6 +147,34 @@ async fn joining_the_first_of_two_successors_last_does_not_undo_a_card() {
     carol.works().await;
     let mut reader = carol.context().vault.read().await.expect("the vault");
     assert!(requests::to_successors(reader.db().expect("the vault")).expect("the vault").is_empty());
+}
+
+#[tokio::test]
+async fn an_invitation_to_an_earlier_room_does_not_undo_a_card_if_its_hub_is_ahead() {
+    let hub = Hub::new(World::new()).await;
+    let ([alice, _, carol, _], room) = Box::pin(four(&hub)).await;
+    let before = clock::now();
+    let [mut first, second] = Box::pin(admit_two_successors(&hub, &alice, &carol, room)).await;
+    sync::join_now(carol.context(), &second).await.expect("the vault").expect("joined");
+    assert_eq!(tell(&alice, &carol, second.room, clock::now().after(60_000)).await, RoomState::Removed);
+    // By the other clocks, both invitations are older than the date that the first hub has given to its own.
+    first.received = Millis(before.0 - 120_000);
+    let mut tx = ClientTx::begin(carol.context()).await.expect("the vault");
+    apply::entered(&mut tx, &room, Millis(before.0 - 60_000)).expect("stored");
+    let current = room::current(tx.vault.db().expect("the vault"), &room).expect("the vault");
+    assert!(offers::precedes_removal(&mut tx, &first, &current.expect("the room")).expect("judged"));
+}
+
+#[tokio::test]
+async fn an_entry_after_which_the_group_is_still_left_keeps_the_time_of_the_leave() {
+    let hub = Hub::new(World::new()).await;
+    let ([_, _, carol, _], room) = Box::pin(four(&hub)).await;
+    carol.client.leave(&room).await.expect("she is a member");
+    let left = entry_time(&carol, &room).await;
+    let mut tx = ClientTx::begin(carol.context()).await.expect("the vault");
+    apply::joined(&mut tx, &room, Millis(left.0 - 60_000), true).expect("stored");
+    tx.commit().await.expect("the vault");
+    assert_eq!(entry_time(&carol, &room).await, left);
 }
 
 #[tokio::test]

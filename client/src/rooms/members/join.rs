@@ -67,7 +67,7 @@ pub(crate) fn join(
     check(&state, request, own, welcome, hub, decision).map_err(invalid)?;
     let previous = successors::find(tx.vault.db()?, &request.room)?.map(|succession| succession.previous);
     let known_as = request.continues.or(previous).unwrap_or(request.room);
-    let last_entry = membership::apply::last_entry(tx, &known_as)?;
+    let was_left = membership::apply::is_left(tx, &known_as)?;
     returns::before_joining(tx, request, welcome, &known_as)?;
     let before = room::by_id(tx.vault.db()?, &request.room)?;
     let is_back = before.as_ref().is_some_and(|before| !before.is_over());
@@ -128,7 +128,7 @@ pub(crate) fn join(
         // Rejoining a closed room is a new admission, even if a successor that this device founded has kept the chat open.
         let is_back_in_room = before.as_ref().is_some_and(RoomRow::is_over)
             && chat_before.as_ref().is_some_and(|current| current.first_epoch.0 == 0);
-        record_entry(tx, &room, welcome, decision, last_entry, was_member && !is_back_in_room)?;
+        record_entry(tx, &room, welcome, decision, was_left, was_member && !is_back_in_room)?;
         if !was_member {
             passed_history::set_adder(tx.vault.db()?, &room.room, &request.account)?;
             // A former member does not know what was deleted or edited in their absence.
@@ -229,13 +229,11 @@ fn record_entry(
     room: &RoomRow,
     welcome: &WelcomeDelivery,
     decision: &Decision,
-    last_entry: Option<Millis>,
+    was_left: bool,
     was_member: bool,
 ) -> Result<(), ClientError> {
     let time = order::believed(decision.time, welcome.received);
-    // A device that has missed two moves may join the second successor first, and a removal between the two invitations must not
-    // outweigh the later one.
-    membership::apply::entered(tx, &room.chat, last_entry.map_or(time, |last| last.max(time)))?;
+    membership::apply::joined(tx, &room.chat, time, was_left)?;
     // An own message proves nothing here, because it may be from before a removal.
     let is_further_device = lineage::committers(tx, &room.room).contains(&tx.owner.account.id());
     if !was_member && !is_further_device {

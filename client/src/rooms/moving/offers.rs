@@ -200,11 +200,11 @@ pub(crate) fn precedes_removal(
     if !current.is_over() || !successors::ancestors(db, &current.room)?.contains(&request.room) {
         return Ok(false);
     }
-    // The hub's time counts, because the invitation may have been delayed on its way to this account's relay.
+    // The earlier time counts: the invitation may have been delayed on its way to this account's relay, or the hub's clock may be fast.
     let decision =
         requests::welcome(db, &request.room)?.and_then(|welcome| welcome.decided.decision.peek().ok());
     let invited = order::believed(decision.and_then(|decision| decision.time), request.received);
-    Ok(invited < memberships::of(db, &current.chat, &own)?.membership.time)
+    Ok(invited.min(request.received) < memberships::of(db, &current.chat, &own)?.membership.time)
 }
 
 /// Lets a recovered device judge by the members in its backup. That is safe only if the account has entered the successor before, because

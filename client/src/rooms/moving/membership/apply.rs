@@ -147,12 +147,23 @@ pub(crate) fn entered(tx: &mut ClientTx<'_>, chat: &RoomId, time: Millis) -> Res
     memberships::put(tx.vault.db()?, chat, &own, None)
 }
 
-/// Returns the time of this device's latest entry into the group of `room`, unless the user has left since. The stored time is then
-/// that of the leave, which comes from the device's own clock.
-pub(crate) fn last_entry(tx: &mut ClientTx<'_>, room: &RoomId) -> Result<Option<Millis>, VaultError> {
-    let (db, own) = (tx.vault.db()?, tx.owner.account.id());
-    let current = room::current(db, room)?.filter(|current| current.state != RoomState::Left);
-    current.map(|current| Ok(memberships::of(db, &current.chat, &own)?.membership.time)).transpose()
+/// Checks whether the user has left the group of `room`.
+pub(crate) fn is_left(tx: &mut ClientTx<'_>, room: &RoomId) -> Result<bool, VaultError> {
+    Ok(room::current(tx.vault.db()?, room)?.is_some_and(|current| current.state == RoomState::Left))
+}
+
+/// Records an entry by invitation, unless a later time is known. A device that has missed two moves may join the second successor first,
+/// and a removal between the two invitations must not outweigh the later one. An entry that ends a leave replaces the leave's time, which
+/// comes from the device's own clock.
+pub(crate) fn joined(
+    tx: &mut ClientTx<'_>,
+    chat: &RoomId,
+    time: Millis,
+    was_left: bool,
+) -> Result<(), VaultError> {
+    let ends_leave = was_left && !is_left(tx, chat)?;
+    let known = memberships::of(tx.vault.db()?, chat, &tx.owner.account.id())?.membership.time;
+    entered(tx, chat, if ends_leave { time } else { time.max(known) })
 }
 
 /// Records that a member has left, although no commit of the current room shows it.
