@@ -39,7 +39,7 @@ await play(async (add) => {
   await send('--file', ...photos, '--caption', 'The meadow');
   await send('```\nwater --all\n```');
   await send('Shall we meet at the gate at six? I will bring the seeds and two spades.');
-  // A linked device gets the names that the first device knows at that moment, and others only with the person's next text.
+  // A linked device gets the names that the first device knows, and others only with the person's next text.
   await does('bob', 'requests');
   await bob.enter({context: PHONE});
 
